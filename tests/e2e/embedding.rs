@@ -293,7 +293,7 @@ fn share_previews_a_figure_that_ends_and_takes_actions() {
         "the figure in the preview",
         "const preview = document.querySelector('dialog iframe');
          preview.style.cssText = 'position: fixed; inset: 0; z-index: 9; scale: 1; height: 90%';
-         return preview.src.includes('?ui=figure&start=0&end=150&buttons=crash.L#')",
+         return /ui=figure&start=[0-9]+&end=150&buttons=crash.L#/.test(preview.src)",
     );
     page.enter_frame(0);
     page.state();
@@ -308,7 +308,7 @@ fn share_previews_a_figure_that_ends_and_takes_actions() {
 }
 
 #[test]
-fn a_space_time_figure_shows_its_whole_range_if_motion_is_reduced() {
+fn released_space_time_figure_shows_its_whole_range_if_motion_is_reduced() {
     let url = "?ui=figure&panel=space-time&start=90&end=150#/lab?s=1.raft.n3~100.fire.B.election";
     let page = PageBuilder::new(url).reduced_motion().open();
     page.select(".figure-picture svg.diagram .fig-label");

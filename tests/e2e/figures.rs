@@ -21,8 +21,8 @@ pub(crate) fn save_gif(page: &Page) {
     }
 }
 
-/// Decodes the saved image with the browser's own decoder. For its first and last frames, returns
-/// the width, whether the frame is a pause, and whether it has the highlight color.
+/// Decodes the saved image with the browser's own decoder. For its first two frames and its last,
+/// returns the width, whether the frame is a pause, and whether it has the highlight color.
 fn decode(page: &Page) -> Value {
     page.evaluate(
         "return (async () => {
@@ -30,7 +30,8 @@ fn decode(page: &Page) -> Value {
             const decoder = new ImageDecoder({ data, type: savedBlob.type });
             await decoder.tracks.ready;
             const frames = [];
-            for (const frameIndex of [0, decoder.tracks.selectedTrack.frameCount - 1]) {
+            const last = decoder.tracks.selectedTrack.frameCount - 1;
+            for (const frameIndex of last ? [0, 1, last] : [0]) {
                 const { image } = await decoder.decode({ frameIndex });
                 const size = [image.displayWidth, image.displayHeight];
                 const context = new OffscreenCanvas(...size).getContext('2d');
@@ -77,7 +78,8 @@ fn an_exported_step_has_the_shapes_and_the_text_on_screen() {
 fn a_picture_is_copied_or_else_saved() {
     let page = open_picture_tab("#/lab?preset=raft/election&stop=1");
     page.evaluate(
-        "navigator.clipboard.write = async ([it]) => window.savedBlob = await it.getType('image/png')",
+        "navigator.clipboard.write = async ([it]) =>
+            window.savedBlob = await it.getType('image/png')",
     );
     page.find("button", "Copy picture").click();
     page.wait_for_text("Copied.");
@@ -94,8 +96,12 @@ fn run_exports_without_moving_playback() {
     page.find("button", "Animated").click();
     page.set_range([995, 1005]);
     save_gif(&page);
-    assert_eq!(decode(&page), json!([[1400, false, false], [1400, true, false]]));
+    assert_eq!(
+        decode(&page),
+        json!([[1400, false, false], [1400, false, false], [1400, true, false]])
+    );
     assert_eq!(page.evaluate("return files[0].name"), "raft-995-1005ms.gif");
+    assert!(copied_text(&page, "Copy Markdown").contains("/?start=995#/lab?s="));
     assert_eq!(page.state(), before);
 }
 
@@ -108,7 +114,10 @@ fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
     page.find("button", "Cancel export").click();
     page.set_range([1, 1]);
     save_gif(&page);
-    assert_eq!(decode(&page), json!([[1400, false, false], [1400, true, true]]));
+    assert_eq!(
+        decode(&page),
+        json!([[1400, false, true], [1400, false, false], [1400, true, true]])
+    );
     assert_eq!(page.evaluate("return files[0].name"), "raft-election-steps-1-1.gif");
 }
 

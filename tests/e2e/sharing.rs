@@ -358,7 +358,8 @@ fn each_tab_fits_and_has_one_main_button() {
     page.share("Link");
     page.wait_for_text("Opens step 3 of “Network partition and split brain”.");
     let fits = "const dialog = document.querySelector('.dialog-body');
-        const main = [...dialog.querySelectorAll('.is-primary')].filter((it) => it.checkVisibility());
+        const main = [...dialog.querySelectorAll('.is-primary')]
+            .filter((it) => it.checkVisibility());
         return main.length === 1 && dialog.scrollHeight <= dialog.clientHeight
             && dialog.scrollWidth <= dialog.clientWidth";
     for (width, height) in [(1280, 650), (360, 660)] {

@@ -18,7 +18,7 @@ pub(crate) struct CopyButtonProps {
     pub(crate) label: &'static str,
     /// The text to copy.
     pub(crate) text: String,
-    /// The field whose text is selected if copying fails. Without one, the button then adds its own.
+    /// The field whose text is selected if copying fails. Without one, the button adds its own.
     #[prop_or_default]
     pub(crate) field: Option<NodeRef>,
     #[prop_or_default]

@@ -8,8 +8,7 @@ use quorate_core::diagrams::DiagramRecord;
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_diagram::{
-    Area, LessonPicture, LessonPictureOptions, PanelChoice, ProtocolDiagram,
-    ProtocolDiagramOptions, Shape, Size,
+    Area, LessonPicture, LessonPictureOptions, ProtocolDiagram, ProtocolDiagramOptions, Shape, Size,
 };
 use quorate_simulator::{Setup, Timeline};
 

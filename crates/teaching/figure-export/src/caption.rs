@@ -33,7 +33,9 @@ impl Caption {
         // A still of the space-time diagram is about its range, rather than one moment.
         if figure.view == View::SpaceTime && !player.is_playing() {
             let [from, to] = <[_; 2]>::from(figure.window(player)).map(format_duration);
-            return Self { text: tr!(language, "Messages from {from} to {to}"), ..Self::default() };
+            let heading = tr!(language, "Messages from {from} to {to}");
+            let text = tr!(language, "A node's lane changes color when its role changes.");
+            return Self { heading, text: text.to_owned(), highlights: Vec::new() };
         }
         let Some(lesson) = player.lesson() else { return Self::narration(player, language) };
         let mut caption = Self::step(player, &lesson, language);
@@ -102,7 +104,7 @@ impl Caption {
     }
 }
 
-/// Wraps phrases, some of which have the number of a highlight. Returns the shapes and their height.
+/// Wraps phrases, some of which have a highlight's number. Returns the shapes and their height.
 pub(crate) fn paragraph(phrases: &[(&str, Option<usize>)], font: Font) -> (Shape, f64) {
     let mut group = Shape::group("").set("text-anchor", "start");
     let mut at = Point::new(MARGIN, LINE_HEIGHT / 2.0);

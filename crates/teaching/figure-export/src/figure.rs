@@ -6,7 +6,7 @@ use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Language, Tick, tr};
 use quorate_diagram::{LessonPicture, LessonPictureOptions};
 use quorate_lesson::RunSide;
-use quorate_player::{Mode, Player};
+use quorate_player::{Mode, PaceChoice, Player, skip_idle_start};
 use quorate_simulator::{MessageFilter, Timeline};
 
 use crate::caption::Caption;
@@ -73,6 +73,8 @@ pub struct Figure {
     pub range: Option<(Tick, Tick)>,
     /// The numbers of the first and the last step, if the figure [has steps](Self::has_steps).
     pub steps: (usize, usize),
+    /// True if an animation plays at twice the guided pace.
+    pub is_fast: bool,
     /// Replaces the step's text or the narration. An empty caption is omitted.
     pub caption: Option<String>,
     /// The message kinds that the space-time diagram omits, as in [`MessageFilter`].
@@ -90,7 +92,8 @@ impl Figure {
         let step = player.progress().0.max(1);
         let hidden_kinds = MessageFilter::default_kinds(player.session(RunSide::First).meta());
         let (view, steps) = (View::Screen, (step, step));
-        Self { view, range: None, steps, caption: None, hidden_kinds, language, site }
+        let is_fast = player.pace() == PaceChoice::GuidedDouble;
+        Self { view, range: None, steps, is_fast, caption: None, hidden_kinds, language, site }
     }
 
     /// True if an animation plays the steps of a lesson, rather than a range of time.
@@ -112,10 +115,15 @@ impl Figure {
             // Nothing has happened yet, but an exercise must not reveal what will.
             _ if now == 0 && player.mode() != Mode::Exercise => (0, SECOND),
             View::SpaceTime => space_time::latest_exchange(session, self.hidden_kinds),
-            View::Panel(id) if id != CLUSTER_PANEL && !session.uses_grid_view() => {
+            // Replaying thousands of nodes would block the page.
+            _ if session.uses_grid_view() => (0, now),
+            View::Panel(id) if id != CLUSTER_PANEL => {
                 (first_appearance(session.timeline().clone(), id), now)
             }
-            _ => (0, now),
+            _ => match skip_idle_start(session.scenario()).end {
+                Some(start) if start.tick < now => (start.tick, now),
+                _ => (0, now),
+            },
         };
         (from - from % MILLISECOND, to.next_multiple_of(MILLISECOND))
     }

@@ -18,11 +18,11 @@ use crate::{Figure, View, run_name, space_time};
 pub const WIDTH: f64 = 700.0;
 pub(crate) const MARGIN: f64 = 20.0;
 const GAP: f64 = 10.0;
-const SOURCE_HEIGHT: f64 = 22.0;
+const SOURCE_HEIGHT: f64 = 26.0;
 const MAIN_VIEW_HEIGHT: f64 = 420.0;
 const LANE_HEIGHT: f64 = 56.0;
-/// The height of the main table's title and headers, and of each node's row.
-const TABLE_HEIGHTS: (f64, f64) = (110.0, 24.0);
+/// The main table's basic height, and what each node adds to it.
+const TABLE_HEIGHTS: (f64, f64) = (200.0, 14.0);
 
 /// The web app's colors in one theme, for inlining in an SVG file.
 #[must_use]

@@ -8,7 +8,7 @@ use quorate_simulator::{EventKind, MessageFilter, Record, World};
 
 /// The longest default range.
 const DEFAULT_LENGTH: Tick = 400 * MILLISECOND;
-/// The time to replay before a range, to find each node's role and to recognize heartbeat responses.
+/// The time to replay before a range, to find each node's role and recognize heartbeat responses.
 const LEAD_IN: Tick = 400 * MILLISECOND;
 const EVENTS_MAX: u64 = 20_000;
 /// Replaces the event limits for a custom protocol. Work includes the cost of its Rhai code.

@@ -10,7 +10,7 @@ use crate::{Figure, View};
 const FRAME_MS: u16 = 80;
 const SECONDS_MAX: u32 = 180;
 /// The shortest and the longest pause for a caption.
-const PAUSE_MS: (usize, usize) = (1_500, 10_000);
+const PAUSE_MS: (usize, usize) = (1_500, 7_000);
 /// Both languages need about the same time to read a byte of UTF-8.
 const READING_MS_PER_BYTE: usize = 35;
 
@@ -63,10 +63,7 @@ impl Take {
             player = Player::open(original.scenario(), Session::open_at_start);
             player.start_at(start);
         }
-        let choice = match original.pace() {
-            PaceChoice::Constant(_) => PaceChoice::Guided,
-            guided => guided,
-        };
+        let choice = if figure.is_fast { PaceChoice::GuidedDouble } else { PaceChoice::Guided };
         let pace = PacePreference { choice, ..PacePreference::default() };
         player.start(Settings { language: figure.language, pace, ..Settings::default() }, true);
         player.send(RunSide::First, Command::SkipChoices);
@@ -138,6 +135,7 @@ impl Take {
         if is_pause {
             let reading_ms = READING_MS_PER_BYTE * self.figure.caption_text(&self.player).len();
             duration_ms = (PAUSE_MS.0 + reading_ms).min(PAUSE_MS.1) as u16;
+            duration_ms /= if self.figure.is_fast { 2 } else { 1 };
         }
         self.elapsed_ms += u32::from(duration_ms);
         self.due_ms = FRAME_MS.into();

@@ -80,12 +80,13 @@ fn range_fields(
 ) -> Html {
     let field = |index: usize| {
         let onchange = onchange.reform(move |value| (index == 1, value));
-        html! { <NumberField label={labels[index]} value={values[index]} {range} {unit} {onchange} /> }
+        let (label, value) = (labels[index], values[index]);
+        html! { <NumberField {label} {value} {range} {unit} {onchange} /> }
     };
     html! { <>{ field(0) }{ field(1) }</> }
 }
 
-/// Moves one end of a range. It pushes the other along, so that they can be entered in either order.
+/// Moves one end of a range. It pushes the other along, so that either can be entered first.
 fn moved<T: Ord + Copy>((from, to): (T, T), is_end: bool, value: T) -> (T, T) {
     if is_end { (from.min(value), value) } else { (value, to.max(value)) }
 }

@@ -17,6 +17,7 @@ use crate::session::SessionHandle;
 
 /// The time after which the work yields to the page.
 const SLICE_MS: f64 = 20.0;
+const POSTER_MS: u16 = 400;
 
 pub(super) fn failure() -> Text {
     text!("This browser could not draw the picture.")
@@ -43,15 +44,15 @@ impl Film {
         paint(&self.canvas, &image, scale).or(Err(failure()))
     }
 
-    /// Finds the size and the duration in milliseconds, and shows the last frame.
-    pub(super) async fn rehearse(&mut self) -> Result<(Sheet, u32), Text> {
+    /// Finds the size, and shows the last frame. Also returns the take at that frame.
+    pub(super) async fn rehearse(&mut self) -> Result<(Sheet, Take), Text> {
         let (mut sheet, mut take) =
             (self.session.player(|it| Sheet::new(&self.figure, it)), self.take());
         while let Some((_, is_pause)) = self.next_frame(&mut take).await? {
             sheet.reserve(&take.player, is_pause);
         }
         self.show(&sheet.svg(&take.player, &self.style)).await?;
-        Ok((sheet, take.elapsed_ms))
+        Ok((sheet, take))
     }
 
     /// Plays once in real time. A slow device skips frames.
@@ -71,16 +72,23 @@ impl Film {
     pub(super) async fn record(
         &mut self,
         sheet: &Sheet,
+        rehearsal: &Take,
         report: impl Fn(u32),
     ) -> Result<Vec<u8>, Text> {
         let size = [self.canvas.width(), self.canvas.height()].map(u16::try_from);
         let [Ok(width), Ok(height)] = size else { return Err(failure()) };
         let mut encoder = GifEncoder::new(width, height).or(Err(failure()))?;
+        let mut add = |context: CanvasRenderingContext2d, duration_ms| {
+            let image = context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?;
+            encoder.add(image.data().0, duration_ms).ok()
+        };
+        // A viewer that does not play a GIF shows its first frame, so that repeats the result.
+        let poster = self.show(&sheet.svg(&rehearsal.player, &self.style)).await?;
+        add(poster, POSTER_MS).ok_or_else(failure)?;
         let mut take = self.take();
         while let Some((duration_ms, _)) = self.next_frame(&mut take).await? {
             let context = self.show(&sheet.svg(&take.player, &self.style)).await?;
-            let image = context.get_image_data(0.0, 0.0, width.into(), height.into());
-            encoder.add(image.or(Err(failure()))?.data().0, duration_ms).or(Err(failure()))?;
+            add(context, duration_ms).ok_or_else(failure)?;
             report(take.elapsed_ms);
         }
         encoder.finish().or(Err(failure()))

@@ -22,7 +22,7 @@ use crate::platform::browser::image::{copy_png, png};
 use crate::platform::browser::{PREFERS_DARK, media_query, save_blob, save_bytes, save_file};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::Theme;
-use crate::widgets::{CopyButton, TextField, edit};
+use crate::widgets::{CopyButton, Switch, TextField, edit};
 
 /// Returns a theme's styles for inlining in exported images.
 pub(crate) fn export_style(theme: Theme) -> Style<'static> {
@@ -49,6 +49,8 @@ struct State {
     is_svg: bool,
     duration_ms: Option<u32>,
     recorded_ms: u32,
+    /// The caption of an animation's last frame.
+    last_caption: String,
     /// The result of the latest export, or the reason why the preview failed.
     status: Option<Result<Text, Text>>,
 }
@@ -60,16 +62,19 @@ pub(super) fn PictureTab(shared: &Shared) -> Html {
     let (figure, is_animated) = (&shared.figure, state.activity != Activity::Still);
     let name = file_stem(&sim, figure, is_animated);
     let canvas = use_preview(&sim, figure, &state, &name);
-    let text = alternative_text(&sim, shared, is_animated);
+    let text = alternative_text(&sim, shared, &state);
     let extension = match state.activity {
         Activity::Still if state.is_svg => "svg",
         Activity::Still => "png",
         Activity::Playing | Activity::Recording => "gif",
     };
-    let url = (!shared.fragment.is_empty()).then(|| format!("{}{}", figure.site, shared.fragment));
+    let url = link_back(&sim, shared, is_animated);
     let markdown = markdown(&text, &format!("{name}.{extension}"), url.as_deref());
-    let caption =
-        figure.caption.clone().unwrap_or_else(|| sim.player(|it| figure.caption_text(it)));
+    let caption = match &figure.caption {
+        Some(caption) => caption.clone(),
+        None if is_animated => String::new(),
+        None => sim.player(|it| figure.caption_text(it)),
+    };
     html! {
         <>
             <canvas class="share-preview" ref={canvas} role="img" aria-label={text} />
@@ -99,6 +104,10 @@ pub(super) fn PictureTab(shared: &Shared) -> Html {
                 <summary>{ tr!(sim, "Options" as share) }</summary>
                 <TextField label={tr!(sim, "Caption" as share)} value={caption}
                     oninput={edit(&shared.figure_state, |it, text| it.caption = Some(text))} />
+                if is_animated {
+                    <Switch label={tr!(sim, "Twice as fast")} on={figure.is_fast}
+                        onchange={edit(&shared.figure_state, |it, on| it.is_fast = on)} />
+                }
                 { (figure.view == View::SpaceTime).then(|| shared.kind_fields(&sim)) }
             </details>
         </>
@@ -109,7 +118,9 @@ fn fields(sim: &SimulatorContext, shared: &Shared, state: &UseStateHandle<State>
     let (figure, is_animated) = (&shared.figure, state.activity != Activity::Still);
     let choice = |label: &str, activity, is_chosen: bool| {
         let onclick = edit(state, move |it, _| it.activity = activity);
-        html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ label }</button> }
+        html! {
+            <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ label }</button>
+        }
     };
     html! {
         <>
@@ -165,7 +176,7 @@ fn use_preview(
             spawn_local(async move {
                 let result = perform(&mut film, &state, &name, sim.app.animates()).await;
                 if let (Err(reason), false) = (result, film.is_canceled.get()) {
-                    state.set(State { status: Some(Err(reason)), ..*state });
+                    state.set(State { status: Some(Err(reason)), ..(*state).clone() });
                 }
             });
         }
@@ -184,12 +195,13 @@ async fn perform(
         let svg = film.session.player(|it| Sheet::still(&film.figure, it, &film.style));
         return film.show(&svg).await.map(drop);
     }
-    let (sheet, duration_ms) = film.rehearse().await?;
-    state.set(State { duration_ms: Some(duration_ms), ..**state });
+    let (sheet, take) = film.rehearse().await?;
+    let last_caption = film.figure.caption_text(&take.player);
+    state.set(State { duration_ms: Some(take.elapsed_ms), last_caption, ..(**state).clone() });
     if state.activity == Activity::Recording {
-        let report = |recorded_ms| state.set(State { recorded_ms, ..**state });
-        save_bytes(name, "image/gif", &film.record(&sheet, report).await?);
-        state.set(State { activity: Activity::Playing, ..**state });
+        let report = |recorded_ms| state.set(State { recorded_ms, ..(**state).clone() });
+        save_bytes(name, "image/gif", &film.record(&sheet, &take, report).await?);
+        state.set(State { activity: Activity::Playing, ..(**state).clone() });
     } else if animates {
         loop {
             film.preview(&sheet).await?;
@@ -243,8 +255,12 @@ fn still_buttons(
             <button type="button" class="button is-primary" onclick={copy}>
                 { tr!(sim, "Copy picture") }
             </button>
-            <button type="button" class="button" onclick={save_png}>{ tr!(sim, "Save PNG") }</button>
-            <button type="button" class="button" onclick={save_svg}>{ tr!(sim, "Save SVG") }</button>
+            <button type="button" class="button" onclick={save_png}>
+                { tr!(sim, "Save PNG") }
+            </button>
+            <button type="button" class="button" onclick={save_svg}>
+                { tr!(sim, "Save SVG") }
+            </button>
         </>
     }
 }
@@ -296,15 +312,28 @@ fn file_stem(sim: &SimulatorContext, figure: &Figure, is_animated: bool) -> Stri
     stem.trim_end().replace(|it: char| !it.is_alphanumeric(), "-")
 }
 
-/// The title and the caption. An animation has many captions, so it has only the title.
-fn alternative_text(sim: &SimulatorContext, shared: &Shared, is_animated: bool) -> String {
+/// The title, and the caption of the still or of the last frame.
+fn alternative_text(sim: &SimulatorContext, shared: &Shared, state: &State) -> String {
     let protocol = sim.tr(sim.session.read(Session::meta).title);
     let title = if shared.title.trim().is_empty() { protocol } else { &shared.title };
-    match sim.player(|it| shared.figure.caption_text(it)) {
-        _ if is_animated && shared.figure.caption.is_none() => tr!(sim, "Animation: {title}"),
-        caption if caption.is_empty() => title.to_owned(),
-        caption => format!("{title} · {caption}"),
-    }
+    let (title, caption) = match state.activity {
+        Activity::Still => (title.to_owned(), sim.player(|it| shared.figure.caption_text(it))),
+        _ => (tr!(sim, "Animation: {title}"), state.last_caption.clone()),
+    };
+    if caption.is_empty() { title } else { format!("{title} · {caption}") }
+}
+
+/// The link to the moment of a still, or to the start of an animation.
+fn link_back(sim: &SimulatorContext, shared: &Shared, is_animated: bool) -> Option<String> {
+    let Shared { figure: figure @ Figure { site, .. }, fragment, .. } = shared;
+    Some(match fragment.rsplit_once("stop=") {
+        _ if fragment.is_empty() => return None,
+        _ if is_animated && sim.is_free_play() => {
+            format!("{site}?start={}{fragment}", sim.player(|it| figure.window(it)).0 / MILLISECOND)
+        }
+        Some((lesson, _)) if is_animated => format!("{site}{lesson}stop={}", figure.steps.0),
+        _ => format!("{site}{fragment}"),
+    })
 }
 
 /// An image that links to `url`.

@@ -1,5 +1,6 @@
 //! The Share dialog, and the state that its tabs have in common.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use quorate_core::{Phrase, phrase, text, tr};
@@ -41,6 +42,11 @@ const TABS: [(Tab, &str, &Phrase<0>); 4] = [
     (Tab::Data, "share-data", phrase!("Data" as share)),
 ];
 
+thread_local! {
+    /// An author exports many pictures in a row.
+    static LAST_TAB: Cell<Tab> = const { Cell::new(Tab::Link) };
+}
+
 /// What is being shared.
 #[derive(Clone, Properties, PartialEq)]
 pub(super) struct Shared {
@@ -59,7 +65,8 @@ pub(super) struct Shared {
 #[component]
 pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     let sim = use_simulator();
-    let tab = use_state_eq(|| Tab::Link);
+    let tab = use_state_eq(|| LAST_TAB.get());
+    LAST_TAB.set(*tab);
     let includes_attempt = use_state_eq(|| false);
     let mut scenario = shared_scenario(&sim.session, *includes_attempt);
     let title = use_state_eq(|| {
