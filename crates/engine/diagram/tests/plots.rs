@@ -59,6 +59,8 @@ fn every_color_has_a_value_in_old_browsers() {
     let names = names.map(|(name, _)| name).filter(|name| name.starts_with("--"));
     let names = names.filter(|name| !["--light", "--dark"].contains(name));
     let names = names.filter(|name| !name.ends_with("-font"));
+    let scales = ["--text-", "--space-", "--radius-"];
+    let names = names.filter(|name| !scales.iter().any(|scale| name.starts_with(scale)));
     let mut colors = BTreeSet::new();
     for name in names {
         let background = format!(".background {{ fill: var({name}) }}");
