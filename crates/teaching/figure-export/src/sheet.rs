@@ -93,9 +93,13 @@ impl Sheet {
         let top = self.picture_height;
         let bottom = top + GAP + self.caption_height + SOURCE_HEIGHT;
         let strip = Area { left: 0.0, top, right: WIDTH, bottom };
-        // The path of a local file means nothing to a reader, and may contain the author's name.
+        // A local address means nothing to a reader, and a file's path may contain a user name.
+        let is_local =
+            |site: &str| ["127.", "localhost", "[::"].iter().any(|it| site.starts_with(it));
         let source = match self.figure.site.split_once("://") {
-            Some(("http" | "https", site)) => format!("Quorate · {}", site.trim_end_matches('/')),
+            Some(("http" | "https", site)) if !is_local(site) => {
+                format!("Quorate · {}", site.trim_end_matches('/'))
+            }
             _ => "Quorate".to_owned(),
         };
         let corner = Point::new(WIDTH - GAP, bottom - GAP);
