@@ -1,9 +1,8 @@
 //! A warning for links that work only on this computer.
 
-use std::net::Ipv4Addr;
-
 use gloo::utils::window;
 use quorate_core::{phrase, tr};
+use quorate_figure_export::is_loopback;
 use yew::{Html, MouseEvent, component, html};
 
 use crate::state::{AppAction, HelpPage, use_app};
@@ -35,28 +34,5 @@ pub(crate) fn LocalLinkWarning() -> Html {
                 { tr!(language, "How to host Quorate") }
             </button>
         </p>
-    }
-}
-
-/// True if a browser-normalized host name refers to the local machine.
-fn is_loopback(host: &str) -> bool {
-    let is_loopback_ip =
-        host.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback() || ip.is_unspecified());
-    let top_level = host.trim_end_matches('.').rsplit('.').next();
-    is_loopback_ip || matches!(top_level, Some("localhost" | "[::1]" | "[::]"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::is_loopback;
-
-    #[test]
-    fn only_hosts_on_this_computer_are_loopback() {
-        for host in ["localhost", "a.localhost.", "127.0.0.1", "127.1.2.3", "0.0.0.0", "[::1]"] {
-            assert!(is_loopback(host), "{host}");
-        }
-        for host in ["example.org", "localhost.example.org", "127.example.org", "192.0.2.1"] {
-            assert!(!is_loopback(host), "{host}");
-        }
     }
 }

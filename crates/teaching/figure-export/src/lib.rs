@@ -11,10 +11,12 @@ mod caption;
 mod figure;
 mod run_names;
 mod sheet;
+mod source_line;
 pub mod space_time;
 mod take;
 
 pub use figure::{Figure, View};
 pub use run_names::{run_difference, run_name};
 pub use sheet::{Sheet, WIDTH, style};
+pub use source_line::is_loopback;
 pub use take::{Progress, Take};

@@ -12,6 +12,7 @@ use quorate_player::{Mode, Player, Session};
 use quorate_simulator::MessageFilter;
 
 use crate::caption::{Caption, HEADING_FONT, paragraph};
+use crate::source_line::source_line;
 use crate::{Figure, View, run_name, space_time};
 
 /// The width of every figure. In a text column of this width, the smallest labels have 12 pixels.
@@ -93,15 +94,7 @@ impl Sheet {
         let top = self.picture_height;
         let bottom = top + GAP + self.caption_height + SOURCE_HEIGHT;
         let strip = Area { left: 0.0, top, right: WIDTH, bottom };
-        // A local address means nothing to a reader, and a file's path may contain a user name.
-        let is_local =
-            |site: &str| ["127.", "localhost", "[::"].iter().any(|it| site.starts_with(it));
-        let source = match self.figure.site.split_once("://") {
-            Some(("http" | "https", site)) if !is_local(site) => {
-                format!("Quorate · {}", site.trim_end_matches('/'))
-            }
-            _ => "Quorate".to_owned(),
-        };
+        let source = source_line(&self.figure.site);
         let corner = Point::new(WIDTH - GAP, bottom - GAP);
         let source = Shape::text("fig-text tone-neutral", corner, Font::regular(12.0), &source);
         // A frame that is taller than every pause shrinks to fit.

@@ -79,10 +79,8 @@ fn a_duel_shows_both_proposers_and_no_local_path() {
     for text in ["Prepare 1.3", "Prepare 1.4", "Nack", "from 10 ms to 100 ms", ">Quorate<"] {
         assert!(svg.contains(text), "{text}");
     }
-    for (site, line) in [("http://127.0.0.1:80/", ">Quorate<"), ("https://a.org/", " · a.org<")] {
-        let figure = Figure::new(&player, Language::English, site.to_owned());
-        assert!(Sheet::still(&figure, &player, &style(false)).contains(line), "{site}");
-    }
+    let hosted = Figure::new(&player, Language::English, "https://a.org/".to_owned());
+    assert!(Sheet::still(&hosted, &player, &style(false)).contains(" · a.org<"));
     assert_eq!(figure(&player, View::Panel("messages".into())).window(&player).0, 20_000);
 }
 
