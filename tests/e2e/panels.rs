@@ -94,7 +94,7 @@ fn invalid_request_shows_error_and_is_not_sent() {
         "the validation error",
         "return document.querySelector('[role=alert]')?.textContent.includes('must be an integer')",
     );
-    assert_eq!(page.evaluate("return document.querySelector('.request .primary').disabled"), true);
+    page.select(".request .is-primary:disabled");
 }
 
 #[test]

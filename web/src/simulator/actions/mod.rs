@@ -15,7 +15,7 @@ use quorate_core::{Phrase, Text, text};
 use quorate_lesson::{ActionKind, Limits};
 use quorate_scenario::describe_action;
 use quorate_simulator::{Action, Setup};
-use yew::{Html, html};
+use yew::{Html, classes, html};
 
 use crate::simulator::context::SimulatorContext;
 use crate::widgets::{Icon, icon};
@@ -99,7 +99,7 @@ pub(crate) fn action_buttons(
     let items = items.into_iter().filter(|item| item.is_allowed(sim.app.limits.as_ref()));
     let buttons = items.map(|item| {
         html! {
-            <button type="button" class={item.is_unsafe.then_some("is-unsafe")}
+            <button type="button" class={classes!("button", item.is_unsafe.then_some("is-unsafe"))}
                 onclick={sim.act_on_click(item.action.clone())}>
                 { item.icon.filter(|_| item.is_unsafe).map(icon) }
                 { item.name.render(sim.language()) }

@@ -145,7 +145,7 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
             if let Err(error) = operation {
                 <p class="note is-error" role="alert">{ sim.tr(error) }</p>
             }
-            <SubmitButton class="primary" disabled={operation.is_err()} {onsubmit}>
+            <SubmitButton class="button is-primary" disabled={operation.is_err()} {onsubmit}>
                 { send }
             </SubmitButton>
         </form>

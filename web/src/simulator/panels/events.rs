@@ -75,7 +75,7 @@ pub(crate) fn EventsPanel() -> Html {
             auto_scroll.set(true);
         });
         html! {
-            <button type="button" aria-pressed={pressed.to_string()} {onclick}>
+            <button type="button" class="button" aria-pressed={pressed.to_string()} {onclick}>
                 { sim.tr(caption) }
             </button>
         }
@@ -90,7 +90,7 @@ pub(crate) fn EventsPanel() -> Html {
                 { filter(false, phrase!("Important")) }
                 { filter(true, phrase!("All")) }
                 if !*auto_scroll {
-                    <button type="button" onclick={follow}>
+                    <button type="button" class="button" onclick={follow}>
                         { icon(Icon::Follow) }{ tr!(sim, "Follow playback") }
                     </button>
                 }
@@ -205,8 +205,8 @@ fn row(sim: &SimulatorContext, entry: &Entry) -> Html {
                     <span class="visually-hidden">{ tr!(sim, "upcoming") }</span>
                 }
             </button>
-            <button type="button" class="small icon-only" onclick={seek_on_click(sim, entry.number)}
-                aria-label={seek_label.clone()} title={seek_label}>
+            <button type="button" class="button is-small is-icon" aria-label={seek_label.clone()}
+                onclick={seek_on_click(sim, entry.number)} title={seek_label}>
                 { icon(Icon::Follow) }
             </button>
         </li>

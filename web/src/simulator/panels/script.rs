@@ -92,7 +92,7 @@ pub(crate) fn ScriptPanel() -> Html {
                 <p class="faint">
                     { tr!(sim, "The script may contain the answers to this lesson's questions.") }
                 </p>
-                <button type="button"
+                <button type="button" class="button"
                     onclick={move |_| revealed_session.set(Some(session.clone()))}>
                     { tr!(sim, "Show script") }
                 </button>
@@ -276,12 +276,13 @@ impl Editor {
                     }
                 </div>
                 <div class="buttons">
-                    <button type="button" class="primary" onclick={move |_| editor.apply()}
+                    <button type="button" class="button is-primary"
+                        onclick={move |_| editor.apply()}
                         title={ScriptKey::Apply.tooltip(phrase!("Apply"), sim.language())}>
                         { tr!(sim, "Apply") }
                     </button>
                     if draft.is_edited() {
-                        <button type="button" onclick={discard}>
+                        <button type="button" class="button" onclick={discard}>
                             { tr!(sim, "Discard changes") }
                         </button>
                         <span class="note">{ tr!(sim, "Changes not applied") }</span>

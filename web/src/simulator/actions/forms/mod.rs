@@ -147,7 +147,7 @@ fn footer<D: 'static>(
             <p class={if validated.is_ok() { "note" } else { "note is-warning" }} role="status">
                 { description.render(sim.language()) }
             </p>
-            <SubmitButton class="primary" disabled={validated.is_err()} {onsubmit}>
+            <SubmitButton class="button is-primary" disabled={validated.is_err()} {onsubmit}>
                 { sim.tr(label) }
             </SubmitButton>
         </>

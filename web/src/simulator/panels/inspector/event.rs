@@ -86,7 +86,7 @@ pub(super) fn event(sim: &SimulatorContext, number: u64) -> Html {
             { rules(sim, &event) }
             { resulting_role(sim, &event) }
             <div class="buttons">
-                <button type="button" onclick={seek_on_click(sim, number)}>
+                <button type="button" class="button" onclick={seek_on_click(sim, number)}>
                     { tr!(sim, "Go to event") }
                 </button>
             </div>

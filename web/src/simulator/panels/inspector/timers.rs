@@ -44,7 +44,8 @@ fn row(sim: &SimulatorContext, meta: &'static Meta, node: NodeId, timer: &Timer)
             <progress max={duration.to_string()} value={remaining.min(duration).to_string()}
                 aria-label={name} />
             if sim.allows(ActionKind::Fire) {
-                <button type="button" class="small" onclick={sim.act_on_click(expire.action)}
+                <button type="button" class="button is-small"
+                    onclick={sim.act_on_click(expire.action)}
                     aria-label={expire.name.render(sim.language())}>
                     { tr!(sim, "Fire now") }
                 </button>

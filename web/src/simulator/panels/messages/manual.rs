@@ -36,7 +36,7 @@ pub(super) fn mode_controls(sim: &SimulatorContext) -> Option<Html> {
         <div class="delivery-mode split-row">
             <Switch label={tr!(sim, "Manual delivery")} on={is_manual} {onchange} />
             if sim.mode() != Mode::Exercise && sim.session.other_session().is_none() {
-                <button type="button" class="small" onclick={restart}
+                <button type="button" class="button is-small" onclick={restart}
                     title={tr!(sim, "Restart from time 0 with manual delivery")}>
                     { tr!(sim, "New manual run") }
                 </button>
@@ -67,7 +67,7 @@ pub(super) fn suspended_timers(sim: &SimulatorContext) -> Html {
     let buttons = timers.into_iter().map(|(owner, name, action)| {
         let label = format!("{}: {owner} {name}", tr!(sim, "Fire"));
         html! {
-            <button type="button" class="small" key={label.clone()} aria-label={label}
+            <button type="button" class="button is-small" key={label.clone()} aria-label={label}
                 data-control="expire" onclick={sim.act_on_click(action)}>
                 <b>{ owner.to_string() }</b>{ " " }{ name }
             </button>
@@ -84,7 +84,7 @@ pub(super) fn suspended_timers(sim: &SimulatorContext) -> Html {
                         <small>{ tr!(sim, "select a timer to fire it") }</small>
                     }
                 </h3>
-                <button type="button" class="small" onclick={advance}
+                <button type="button" class="button is-small" onclick={advance}
                     title={tr!(sim, "Advance the clocks, for example to let a lease expire")}>
                     { tr!(sim, "Advance 100 ms") }
                 </button>
@@ -148,7 +148,7 @@ pub(super) fn WaitingMessages() -> Html {
     let bulk = bulk.into_iter().filter(|item| sim.allows_action(&item.action)).map(|item| {
         let name = item.name.render(sim.language());
         html! {
-            <button type="button" class="small" data-control={name.clone()}
+            <button type="button" class="button is-small" data-control={name.clone()}
                 onclick={sim.act_on_click(item.action)}>
                 { name }
             </button>

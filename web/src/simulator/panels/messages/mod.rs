@@ -65,7 +65,7 @@ fn in_flight(sim: &SimulatorContext) -> Html {
         <section class="part" id="message-list" tabindex="-1">
             if sim.is_free_play() && (sim.is_playing() || messages.is_empty()) {
                 <div class="buttons">
-                    <button type="button" onclick={skip}>
+                    <button type="button" class="button" onclick={skip}>
                         { tr!(sim, "Pause at the next message") }
                     </button>
                 </div>
@@ -154,7 +154,7 @@ pub(super) fn message_buttons(sim: &SimulatorContext, id: MessageId) -> Html {
     let buttons = items.filter(|item| sim.allows_action(&item.action)).map(|item| {
         let name = item.name.render(sim.language());
         html! {
-            <button type="button" class="small" onclick={sim.act_on_click(item.action)}
+            <button type="button" class="button is-small" onclick={sim.act_on_click(item.action)}
                 data-control={name.clone()} aria-label={format!("{name}: {} → {}", id.from, id.to)}>
                 { name }
             </button>

@@ -23,7 +23,7 @@ pub(super) fn rules(sim: &SimulatorContext) -> Option<Html> {
                     <div class="list-head split-row">
                         <h3>{ tr!(sim, "Message rules") }</h3>
                         if sim.allows_action(&clear) {
-                            <button type="button" class="small" data-control="clear-rules"
+                            <button type="button" class="button is-small" data-control="clear-rules"
                                 onclick={sim.act_on_click(clear)}>
                                 { tr!(sim, "Clear all rules") }
                             </button>
@@ -47,7 +47,7 @@ fn row(sim: &SimulatorContext, rule: &MessageRule) -> Html {
         <li class="split-row">
             <span>{ description.render(sim.language()) }</span>
             if sim.allows_action(&remove.action) {
-                <button type="button" class="small" data-control="remove-rule"
+                <button type="button" class="button is-small" data-control="remove-rule"
                     aria-label={remove.name.render(sim.language())}
                     onclick={sim.act_on_click(remove.action)}>
                     { tr!(sim, "Remove") }

@@ -78,7 +78,7 @@ fn warning(sim: &SimulatorContext) -> Html {
                 <strong>{ tr!(sim, "Bug enabled") }</strong>{ " " }
                 { tr!(sim, "At least one bug is enabled in this run.") }
             </span>
-            <button type="button" class="small" onclick={disable_all}>
+            <button type="button" class="button is-small" onclick={disable_all}>
                 { tr!(sim, "Disable all bugs") }
             </button>
         </p>
@@ -114,10 +114,10 @@ fn bug_row(
             </p>
             if !bug.script.is_empty() {
                 <div class="buttons tight">
-                    <button type="button" class="small" onclick={open_demo(true)}>
+                    <button type="button" class="button is-small" onclick={open_demo(true)}>
                         { tr!(sim, "Show counterexample") }
                     </button>
-                    <button type="button" class="small" onclick={open_demo(false)}>
+                    <button type="button" class="button is-small" onclick={open_demo(false)}>
                         { tr!(sim, "Same run without the bug") }
                     </button>
                 </div>

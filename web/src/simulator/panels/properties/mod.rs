@@ -132,7 +132,7 @@ fn occurrence(sim: &SimulatorContext, status: PropertyStatus, at: &ViolationSite
                     <br /><b>{ assumption.text().render(sim.language()) }</b>
                 }
             </span>
-            <button type="button" class="small" {onclick}>
+            <button type="button" class="button is-small" {onclick}>
                 { tr!(sim, "Go to event") }
             </button>
         </p>

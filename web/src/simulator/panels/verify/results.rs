@@ -28,7 +28,7 @@ pub(super) fn start_button(
         let onclick = Callback::from(move |_: MouseEvent| search.stop());
         return html! {
             <div class="buttons">
-                <button type="button" {onclick}>{ tr!(sim, "Stop") }</button>
+                <button type="button" class="button" {onclick}>{ tr!(sim, "Stop") }</button>
             </div>
         };
     }
@@ -40,7 +40,7 @@ pub(super) fn start_button(
     });
     html! {
         <div class="buttons">
-            <button type="button" class="primary" {onclick}>{ sim.tr(label) }</button>
+            <button type="button" class="button is-primary" {onclick}>{ sim.tr(label) }</button>
         </div>
     }
 }
@@ -89,7 +89,8 @@ fn recorded_runs(sim: &SimulatorContext, state: &JobState) -> Option<Html> {
         let sim = sim.clone();
         let demo = BugDemo { protocol, bug_index, is_fixed: false };
         let onclick = move |_| demo.open(&return_route(&sim.session, &sim.app), &sim.app);
-        html! { <div class="buttons"><button type="button" {onclick}>{ label }</button></div> }
+        let button = html! { <button type="button" class="button" {onclick}>{ label }</button> };
+        html! { <div class="buttons">{ button }</div> }
     });
     Some(buttons.collect())
 }

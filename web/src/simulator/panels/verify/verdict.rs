@@ -123,7 +123,8 @@ impl Finding {
                 navigate(route_to_replay(&scenario), &sim.app.dispatcher());
             }
         };
-        html! { <div class="buttons"><button type="button" {onclick}>{ label }</button></div> }
+        let button = html! { <button type="button" class="button" {onclick}>{ label }</button> };
+        html! { <div class="buttons">{ button }</div> }
     }
 
     /// Renders the steps of the open counterexample, and what to do next.
@@ -143,11 +144,11 @@ impl Finding {
                 <StepList shown={shown.clone()} />
                 if !self.bugs.is_empty() {
                     <div class="buttons">
-                        <button type="button" class="primary" onclick={check_again(sim)}>
+                        <button type="button" class="button is-primary" onclick={check_again(sim)}>
                             { tr!(sim, "Check again without the bug") }
                         </button>
                         if let Some(onclick) = show_line {
-                            <button type="button" {onclick}>
+                            <button type="button" class="button" {onclick}>
                                 { tr!(sim, "Show the faulty line") }
                             </button>
                         }
