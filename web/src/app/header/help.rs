@@ -108,7 +108,7 @@ fn help_contents(app: &AppContext, open_page: &Callback<Option<&'static ManualPa
             { shortcuts_section(language) }
             <section class="part">
                 <h3>{ tr!(language, "Glossary") }</h3>
-                <ul class="plain">{ for terms }</ul>
+                <ul>{ for terms }</ul>
             </section>
         </>
     }

@@ -72,7 +72,7 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
             <div class="week-list surface">
                 { header }
                 { column_titles(Html::default(), &title, tr!(language, "Progress"), language) }
-                <ol class="plain">{ for rows }</ol>
+                <ol>{ for rows }</ol>
             </div>
         </>
     }

@@ -70,7 +70,7 @@ pub(super) fn Teaching(&TeachingProps { selection }: &TeachingProps) -> Html {
             </header>
             <div class="week-list is-selectable surface">
                 { column_titles(all_box, &title, tr!(language, "Lessons"), language) }
-                <ol class="plain">{ for rows }</ol>
+                <ol>{ for rows }</ol>
             </div>
             { selection_bar(selection, language) }
         </>

@@ -175,7 +175,7 @@ fn legend(
         }
     });
     html! {
-        <ul class="plain legend" aria-label={tr!(language, "Series")}>{ for toggles }</ul>
+        <ul class="legend" aria-label={tr!(language, "Series")}>{ for toggles }</ul>
     }
 }
 

@@ -27,7 +27,7 @@ pub(super) fn Browse() -> Html {
             for group in FAMILY_GROUPS {
                 <section class="family-group">
                     <h3>{ group.title.as_str(language) }</h3>
-                    <ul class="plain">
+                    <ul>
                         { for group.families.iter().filter_map(|it| card(it, subject, language)) }
                     </ul>
                 </section>

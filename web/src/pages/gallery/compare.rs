@@ -12,7 +12,7 @@ pub(super) fn compare(language: Language) -> Html {
     html! {
         <section>
             <p>{ tr!(language, "Two protocols run in lockstep with the same faults.") }</p>
-            <ul class="plain cards">{ for examples.map(|example| card(&example, language)) }</ul>
+            <ul class="cards">{ for examples.map(|example| card(&example, language)) }</ul>
         </section>
     }
 }

@@ -111,7 +111,7 @@ impl Progress {
                 </li>
             }
         });
-        html! { <ol class="plain">{ for items }</ol> }
+        html! { <ol>{ for items }</ol> }
     }
 }
 

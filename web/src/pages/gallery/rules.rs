@@ -52,7 +52,7 @@ fn topic_rules(topic: Entry, language: Language) -> Html {
             </li>
         }
     });
-    html! { <ul class="plain rule-list">{ for rows }</ul> }
+    html! { <ul class="rule-list">{ for rows }</ul> }
 }
 
 /// Lists the bugs for which `is_listed` returns true. Each bug has a button that plays its
@@ -89,7 +89,7 @@ pub(super) fn bug_list(
             </li>
         }
     });
-    html! { <ul class="plain rule-list">{ for rows }</ul> }
+    html! { <ul class="rule-list">{ for rows }</ul> }
 }
 
 /// The element ID of the button that plays a bug's counterexample.

@@ -103,7 +103,7 @@ fn evidence(sim: &SimulatorContext, shown: &Counterexample) -> Html {
             <header><h2>{ tr!(sim, "After step {number}") }</h2></header>
             <div>
                 { logs.unwrap_or_else(|| html! { <StateDiagram shown={shown.clone()} /> }) }
-                <ul class="plain trace-notes" tabindex="0">
+                <ul class="trace-notes" tabindex="0">
                     if number == trace.steps.len() {
                         <li class="is-violation">
                             <span class="trace-number">{ number }</span>

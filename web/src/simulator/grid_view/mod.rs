@@ -144,7 +144,7 @@ fn legend(sim: &SimulatorContext) -> Html {
             </li>
         }
     });
-    html! { <ul class="plain grid-legend wrap-row meta">{ for items }</ul> }
+    html! { <ul class="grid-legend wrap-row meta">{ for items }</ul> }
 }
 
 /// Renders the swatch and label for a cell state.

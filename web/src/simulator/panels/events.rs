@@ -101,7 +101,7 @@ pub(crate) fn EventsPanel() -> Html {
             <div class="scroller" ref={scroll_container} {onscroll} tabindex="0" role="region"
                 aria-label={tr!(sim, "Event log")}>
                 <Spacer entries={before} />
-                <ol class="plain">{ for entries.iter().map(|entry| row(sim, entry)) }</ol>
+                <ol>{ for entries.iter().map(|entry| row(sim, entry)) }</ol>
                 <Spacer entries={after} />
             </div>
         </div>

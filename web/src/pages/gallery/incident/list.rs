@@ -16,7 +16,7 @@ pub(in crate::pages::gallery) fn incident_list(language: Language) -> Html {
                     <strong>{ group.title.as_str(language) }</strong>{ " " }
                     <span class="faint">{ systems(group).join(" · ") }</span>
                 </summary>
-                <ul class="plain result-list incidents surface">
+                <ul class="result-list incidents surface">
                     { for group.incidents.iter().map(|incident| row(incident, language)) }
                 </ul>
             </details>

@@ -92,7 +92,7 @@ fn step_list(recording: &Recording, language: Language) -> Html {
             </li>
         }
     });
-    html! { <ol class="plain incident-steps">{ for items }</ol> }
+    html! { <ol class="incident-steps">{ for items }</ol> }
 }
 
 /// Describes how the reproduction compares with the upstream fix, and links to the source.

@@ -68,7 +68,7 @@ pub(crate) fn SearchPage() -> Html {
                     { tr!(language, "Browse by lecture topic") }
                 </a>
             } else {
-                <ul class="plain result-list surface">{ for rows }</ul>
+                <ul class="result-list surface">{ for rows }</ul>
             }
         </div>
     }

@@ -99,7 +99,7 @@ pub(super) fn event(sim: &SimulatorContext, number: u64) -> Html {
             if !event.sent.is_empty() {
                 <section class="part">
                     <h3>{ tr!(sim, "Messages sent") }</h3>
-                    <ul class="plain messages">{ for sent }</ul>
+                    <ul class="messages">{ for sent }</ul>
                 </section>
             }
         </div>
@@ -136,7 +136,7 @@ fn rules(sim: &SimulatorContext, event: &Event) -> Html {
     html! {
         <section class="part">
             <h3>{ tr!(sim, "Rules applied") }</h3>
-            <ul class="plain rules">{ for items }</ul>
+            <ul class="rules">{ for items }</ul>
         </section>
     }
 }

@@ -158,7 +158,7 @@ pub(super) fn relations(sim: &SimulatorContext, relations: &[Relation]) -> Html 
     html! {
         <section class="part">
             <h3>{ tr!(sim, "Peer state") }</h3>
-            <ul class="plain relations">{ for items }</ul>
+            <ul class="relations">{ for items }</ul>
         </section>
     }
 }

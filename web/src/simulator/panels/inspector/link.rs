@@ -32,7 +32,7 @@ pub(super) fn link(sim: &SimulatorContext, endpoint_a: NodeId, endpoint_b: NodeI
                     count = in_flight,
                 ).render(sim.language()) }
             </p>
-            <ul class="plain">
+            <ul>
                 { direction_row(sim, endpoint_a, endpoint_b, cut[0]) }
                 { direction_row(sim, endpoint_b, endpoint_a, cut[1]) }
             </ul>

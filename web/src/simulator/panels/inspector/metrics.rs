@@ -32,7 +32,7 @@ pub(super) fn metrics(sim: &SimulatorContext) -> Html {
     html! {
         <section class="part">
             <h3>{ tr!(sim, "Live metrics") }</h3>
-            <ul class="plain figures">{ for items }</ul>
+            <ul class="figures">{ for items }</ul>
         </section>
     }
 }

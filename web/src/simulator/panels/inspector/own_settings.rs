@@ -15,7 +15,7 @@ pub(super) fn setting_overrides(sim: &SimulatorContext, node: NodeId) -> Option<
         html! {
             <div class="own-settings tinted">
                 <p>{ tr!(sim, "This node's settings differ from the cluster's:") }</p>
-                <ul class="plain">{ for items }</ul>
+                <ul>{ for items }</ul>
             </div>
         }
     })

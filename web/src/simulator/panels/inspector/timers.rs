@@ -23,7 +23,7 @@ pub(crate) fn timers(
     html! {
         <section class="part">
             <h3>{ tr!(sim, "Timers") }</h3>
-            <ul class="plain timers">{ for rows }</ul>
+            <ul class="timers">{ for rows }</ul>
         </section>
     }
 }

@@ -167,7 +167,7 @@ pub(super) fn WaitingMessages() -> Html {
             if messages.is_empty() {
                 <p class="empty">{ sim.tr(empty_text) }</p>
             }
-            <ul class="plain messages">
+            <ul class="messages">
                 { for messages.iter().take(SHOWN_MAX).map(|flight| row(sim, meta, flight)) }
             </ul>
             if hidden_count > 0 {

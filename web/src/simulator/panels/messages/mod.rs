@@ -73,7 +73,7 @@ fn in_flight(sim: &SimulatorContext) -> Html {
             if messages.is_empty() {
                 <p class="empty">{ tr!(sim, "No messages in flight.") }</p>
             }
-            <ul class="plain messages">{ for rows }</ul>
+            <ul class="messages">{ for rows }</ul>
             if hidden_count > 0 {
                 <p class="note">
                     { text!(

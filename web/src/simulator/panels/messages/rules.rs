@@ -29,7 +29,7 @@ pub(super) fn rules(sim: &SimulatorContext) -> Option<Html> {
                             </button>
                         }
                     </div>
-                    <ul class="plain message-rules">
+                    <ul class="message-rules">
                         { for rules.iter().map(|rule| row(sim, rule)) }
                     </ul>
                 }

@@ -50,7 +50,7 @@ pub(super) fn bugs(sim: &SimulatorContext) -> Html {
                 ) }
             </p>
             { warning(sim) }
-            <ul class="plain bugs">
+            <ul class="bugs">
                 { for bugs.map(|(index, bug)| bug_row(sim, protocol, index, bug)) }
             </ul>
         </section>

@@ -66,7 +66,7 @@ pub(crate) fn PropertiesPanel() -> Html {
                     { tr!(sim, "Occurred in this run: ") }{ occurred_properties.join(", ") }
                 </p>
             }
-            <ul class="plain properties">
+            <ul class="properties">
                 { for verdicts.iter().map(|verdict| property(&sim, verdict)) }
             </ul>
             { bugs(&sim) }

@@ -50,7 +50,7 @@ pub(crate) fn NodeSettings(&NodeSettingsProps { node }: &NodeSettingsProps) -> H
             if sim.allows(ActionKind::Bug) && !meta.bugs.is_empty() {
                 <details class="fold">
                     <summary>{ tr!(sim, "Bugs on this node") }</summary>
-                    <ul class="plain bugs">{ for bugs }</ul>
+                    <ul class="bugs">{ for bugs }</ul>
                 </details>
             }
             <button type="button" class="button" aria-disabled={is_default.to_string()}
