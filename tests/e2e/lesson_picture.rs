@@ -67,6 +67,16 @@ fn nothing_is_covered_or_cut_at_random_widths() {
 }
 
 #[test]
+fn the_step_counter_of_a_slide_stays_below_the_text() {
+    let page =
+        PageBuilder::new("?ui=slide#/lab?preset=raft/partition&stop=3").size(768, 1024).open();
+    page.select(".story-text mark");
+    let gap = "const box = (css) => document.querySelector(css).getBoundingClientRect();
+        return box('.story-progress').top - box('.story-body').bottom";
+    assert!(page.evaluate(gap).as_f64() >= Some(0.0));
+}
+
+#[test]
 fn the_main_panel_keeps_its_place_during_the_motion() {
     let page = PageBuilder::new("#/lab?preset=swim/false-suspicion&stop=4").open();
     page.select(".fig-card");
