@@ -34,7 +34,7 @@ proptest! {
         ] {
             let decoded = reparse(&text)?;
             prop_assert_eq!(&decoded.scenario, expected, "{}", text);
-            prop_assert!(decoded.warnings.is_empty());
+            prop_assert!(decoded.warnings.is_empty() || repeats_a_keyword(&scenario), "{}", text);
         }
         prop_assert_eq!(reparse(&stable_script(&scenario))?.scenario, scenario);
     }
@@ -171,6 +171,12 @@ fn check_canonical_form(text: &str) -> Result<(), TestCaseError> {
     let reparsed = reparse(&lines)?;
     prop_assert_eq!(script(&reparsed.scenario), lines);
     Ok(())
+}
+
+/// True if the parser may rightly warn that only one of two annotations is used.
+fn repeats_a_keyword(scenario: &Scenario) -> bool {
+    let keywords: Vec<Keyword> = scenario.annotations.iter().map(|it| it.keyword).collect();
+    (1..keywords.len()).any(|index| keywords[..index].contains(&keywords[index]))
 }
 
 /// Parses the serializer's output, and fails the test on a parse error.
