@@ -99,7 +99,7 @@ fn cases_use_every_kind_of_action() {
 }
 
 #[test]
-#[ignore = "prints the table in docs/measurements.md"]
+#[ignore = "prints figures"]
 fn benchmark_oracle_firing_rates() {
     let mut mismatches = Vec::new();
     for protocol in PROTOCOLS {
