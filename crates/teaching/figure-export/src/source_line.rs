@@ -1,6 +1,6 @@
 //! The line that credits a picture to its site.
 
-use std::net::Ipv4Addr;
+use std::net::Ipv4Addr; // tidy: only parses an address
 
 /// Names the site if readers can open it. A file's path may also contain a user name.
 pub(crate) fn source_line(url: &str) -> String {
