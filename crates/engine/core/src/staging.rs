@@ -25,6 +25,17 @@ pub struct Staging {
     pub revealed: &'static [RevealedField],
     /// The period that gets most of the motion's time. By default, this is the end of the motion.
     pub watched: Option<(Tick, Tick)>,
+    /// The messages that the previous step drew. [`Self::after`] sets this during playback.
+    pub carried: Option<CarriedMessages>,
+}
+
+/// The messages that an earlier step drew, and that stay in view until they arrive or are lost.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CarriedMessages {
+    patterns: Option<&'static [&'static str]>,
+    has_clients: bool,
+    /// The time of that step.
+    sent_by: Tick,
 }
 
 /// A field from the inspector that a lesson shows in the cluster view.
@@ -39,16 +50,31 @@ pub struct RevealedField {
 }
 
 impl Staging {
-    /// True if a message of this kind is drawn on this link.
+    /// Keeps the messages that `previous` drew at `time`, which would otherwise seem to be lost.
+    #[must_use]
+    pub fn after(self, previous: &Self, time: Tick) -> Self {
+        if !previous.panels.is_empty() && !previous.panels.contains(&CLUSTER_PANEL) {
+            return self;
+        }
+        let has_clients = !previous.hides(ClusterDetail::Clients);
+        let carried = CarriedMessages { patterns: previous.messages, has_clients, sent_by: time };
+        Self { carried: Some(carried), ..self }
+    }
+
+    /// True if the step shows messages of this kind on this link.
     #[must_use]
     pub fn shows_message(&self, from: NodeId, to: NodeId, kind: &str) -> bool {
-        if self.hides(ClusterDetail::Clients) && (from.is_client() || to.is_client()) {
-            return false;
-        }
-        self.messages.is_none_or(|patterns| {
-            let id = format!("{from}-{to}/{kind}");
-            patterns.iter().any(|pattern| matches(pattern, &id))
-        })
+        is_selected(self.messages, !self.hides(ClusterDetail::Clients), (from, to, kind))
+    }
+
+    /// True if the cluster view draws a message that was sent at `sent_at`.
+    #[must_use]
+    pub fn draws_message(&self, from: NodeId, to: NodeId, kind: &str, sent_at: Tick) -> bool {
+        let is_carried = |it: CarriedMessages| {
+            let has_clients = it.has_clients && !self.hides(ClusterDetail::Clients);
+            sent_at <= it.sent_by && is_selected(it.patterns, has_clients, (from, to, kind))
+        };
+        self.shows_message(from, to, kind) || self.carried.is_some_and(is_carried)
     }
 
     /// True if the cluster view omits the detail.
@@ -57,6 +83,20 @@ impl Staging {
         self.hidden.contains(&detail)
             || detail == ClusterDetail::Progress && self.hides(ClusterDetail::Notes)
     }
+}
+
+fn is_selected(
+    patterns: Option<&[&str]>,
+    has_clients: bool,
+    (from, to, kind): (NodeId, NodeId, &str),
+) -> bool {
+    if !has_clients && (from.is_client() || to.is_client()) {
+        return false;
+    }
+    patterns.is_none_or(|patterns| {
+        let id = format!("{from}-{to}/{kind}");
+        patterns.iter().any(|pattern| matches(pattern, &id))
+    })
 }
 
 /// A part of the cluster view that a lesson can omit.

@@ -1,7 +1,7 @@
 //! Lessons and their step triggers.
 
 use quorate_core::staging::{Highlight, Staging};
-use quorate_core::{NodeId, phrase, text};
+use quorate_core::{NodeId, Tick, phrase, text};
 use quorate_scenario::{ErrorDetail, Scenario};
 use quorate_simulator::{Action, Event, Timestamp, World};
 
@@ -183,6 +183,15 @@ impl Lesson {
     #[must_use]
     pub fn staging(&self, index: usize) -> Staging {
         self.step(index).map(|step| step.staging).unwrap_or_default()
+    }
+
+    /// Like [`Self::staging`], with the messages that the previous step drew at its time.
+    #[must_use]
+    pub fn staging_after(&self, index: usize, previous_time: Option<Tick>) -> Staging {
+        match index.checked_sub(1).zip(previous_time) {
+            Some((previous, time)) => self.staging(index).after(&self.staging(previous), time),
+            None => self.staging(index),
+        }
     }
 
     /// Returns the staging and highlights of the step at this index, which decide its layout.

@@ -155,7 +155,8 @@ fn flights(mut run: Run, until: Tick, staging: &Staging) -> Option<Vec<Range<Tic
     let meta = run.world().setup().protocol.meta();
     let visible = |id: MessageId, packet: &Packet, ticks: Range<Tick>| {
         let moves = !ticks.is_empty() && ticks.end != Tick::MAX;
-        (moves && staging.shows_message(id.from, id.to, packet.kind_id(meta))).then_some(ticks)
+        let is_drawn = staging.draws_message(id.from, id.to, packet.kind_id(meta), ticks.start);
+        (moves && is_drawn).then_some(ticks)
     };
     let moving = run.world().in_flight().filter(|it| !it.is_held);
     let mut flights: Vec<_> =

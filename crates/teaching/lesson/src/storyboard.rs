@@ -72,6 +72,6 @@ impl Storyboard {
         let to = tick(index).unwrap_or(from);
         self.seek(index, from);
         let runs = self.timelines.iter().map(Timeline::run_from_now).collect();
-        Pace::new(runs, from, to, &self.lesson.staging(index))
+        Pace::new(runs, from, to, &self.lesson.staging_after(index, Some(from)))
     }
 }

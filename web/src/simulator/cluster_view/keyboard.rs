@@ -148,7 +148,7 @@ fn focusable_rows(session: &Session, staging: &Staging) -> FocusRows {
     let clients = (0..world.clients().len()).map(|index| NodeId::client(index as u16));
     let clients = clients.filter(|_| !staging.hides(ClusterDetail::Clients));
     let visible = world.in_flight().filter(|it| {
-        staging.shows_message(it.id.from, it.id.to, it.packet.kind_id(session.meta()))
+        staging.draws_message(it.id.from, it.id.to, it.packet.kind_id(session.meta()), it.sent_at)
     });
     let mut messages: Vec<_> = visible.map(|flight| flight.id).collect();
     messages.compact_sort_by(Ord::cmp);

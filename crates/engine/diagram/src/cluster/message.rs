@@ -167,8 +167,13 @@ pub(crate) fn visible_messages(world: &World) -> impl Iterator<Item = &InFlightM
 }
 
 /// True if the lesson step, if any, shows this message.
-pub(crate) fn is_staged(id: MessageId, packet: &Packet, diagram: &ClusterDiagram) -> bool {
-    diagram.options.staging.shows_message(id.from, id.to, packet.kind_id(diagram.meta))
+pub(crate) fn is_staged(
+    id: MessageId,
+    packet: &Packet,
+    sent_at: Tick,
+    diagram: &ClusterDiagram,
+) -> bool {
+    diagram.options.staging.draws_message(id.from, id.to, packet.kind_id(diagram.meta), sent_at)
 }
 
 /// Returns the packets that will be sent once a pending write is durable. Nodes with a stalled disk
@@ -219,7 +224,9 @@ impl MessageBuilder<'_> {
         let mut sources: Vec<_> =
             visible_messages(self.world).map(|it| (it.id, &it.packet, Some(it))).collect();
         sources.extend(unsent_packets.iter().map(|(id, packet)| (*id, packet, None)));
-        sources.retain(|(id, packet, _)| is_staged(*id, packet, self.diagram));
+        sources.retain(|(id, packet, in_flight)| {
+            is_staged(*id, packet, in_flight.map_or(Tick::MAX, |it| it.sent_at), self.diagram)
+        });
         sources.compact_sort_by_key(|(id, ..)| *id);
         let mut visuals: Vec<MessageVisual> = Vec::with_capacity(sources.len());
         for source @ (id, _, in_flight) in sources {
@@ -253,7 +260,7 @@ impl MessageBuilder<'_> {
             is_gone: true,
             ..visual
         };
-        is_staged(lost.message, &lost.packet, self.diagram).then_some(visual)
+        is_staged(lost.message, &lost.packet, lost.sent_at, self.diagram).then_some(visual)
     }
 
     /// Returns the latest past message on each link, among those that the lesson step names.

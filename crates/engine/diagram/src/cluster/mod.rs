@@ -327,7 +327,7 @@ impl ClusterDiagram {
         self.spread_trace = epidemic::trace(world, self);
         self.group_backgrounds =
             group_backgrounds(&self.nodes, &self.layout, self.options.language);
-        let is_shown = |it: &&InFlightMessage| is_staged(it.id, &it.packet, self);
+        let is_shown = |it: &&InFlightMessage| is_staged(it.id, &it.packet, it.sent_at, self);
         let is_merged = world.in_flight().filter(is_shown).nth(self.options.dots_max).is_some();
         self.density = if is_merged { Density::Merged } else { Density::Separate };
         let previous = std::mem::take(&mut self.messages);

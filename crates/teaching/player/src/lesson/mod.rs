@@ -6,6 +6,8 @@
 #[cfg(test)]
 mod course_tests;
 mod scene;
+#[cfg(test)]
+mod scene_tests;
 mod state;
 mod sync;
 #[cfg(test)]

@@ -45,12 +45,13 @@ impl Player {
     /// The scene of the current step or, during motion, of the next one. A question or task keeps
     /// the previous step's picture, because the next one could give away the answer.
     pub fn scene(&self, side: RunSide) -> Scene {
-        let Some(lesson) = self.lesson() else { return Scene::default() };
+        let Some(state) = self.mode.lesson() else { return Scene::default() };
         let (reached, _) = self.progress();
         let Some(shown) = self.current_step() else {
-            return Scene { step: reached, staging: lesson.staging(reached), ..Scene::default() };
+            return Scene { step: reached, staging: state.staging(reached), ..Scene::default() };
         };
-        let step = lesson.step(shown.triggered_step.index).filter(|_| shown.blocker.is_none());
+        let step =
+            shown.lesson.step(shown.triggered_step.index).filter(|_| shown.blocker.is_none());
         let highlights = match step {
             Some(step) if shown.is_prompting => step.prompt_highlights.clone(),
             Some(step) => step.highlights.clone(),
@@ -59,7 +60,7 @@ impl Player {
         let has_subjects = highlights.is_empty() && !shown.is_prompting && shown.side() == side;
         Scene {
             step: reached.saturating_sub(1),
-            staging: lesson.staging(reached.saturating_sub(1)),
+            staging: state.staging(reached.saturating_sub(1)),
             highlights,
             subjects: Group::new(shown.triggered_step.nodes.into_iter().filter(|_| has_subjects)),
             is_paused: true,

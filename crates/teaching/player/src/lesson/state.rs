@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use quorate_core::staging::Staging;
 use quorate_core::{NodeId, Tick};
 use quorate_lesson::{Lesson, LessonPrompt, LessonStep, RunSide, TimedStep, TriggeredStep};
 use quorate_simulator::{Action, Timeline, Timestamp};
@@ -355,6 +356,12 @@ impl LessonState {
             self.user_answer = None;
             self.phase = Phase::Explaining;
         }
+    }
+
+    /// The picture of a step that has been reached, or of the next one.
+    pub(crate) fn staging(&self, index: usize) -> Staging {
+        let previous = index.checked_sub(1).and_then(|previous| self.steps.get(previous));
+        self.lesson.staging_after(index, previous.map(|step| step.clock))
     }
 
     /// The time at which the current or latest transition began.

@@ -175,7 +175,7 @@ impl Player {
             None => self.remaining_steps(&lesson, state, Tick::MAX).next().map(|it| it.tick),
         };
         let transition = next.map(|next| {
-            let staging = lesson.staging(state.position());
+            let staging = state.staging(state.position());
             Transition::new(Pace::new(self.runs_from_now(), now, next, &staging), now, next)
         });
         if let Some(state) = self.mode.lesson_mut() {
