@@ -6,10 +6,10 @@ use quorate_core::text::HasLanguage;
 use quorate_core::{Language, Phrase, Service};
 use quorate_lesson::ActionKind;
 use quorate_player::{
-    Command, Mode, PaceChoice, PlaybackPosition, Player, Scene, Session, ShownStep,
+    Command, Mode, PaceChoice, PlaybackPosition, Player, Scene, Session, ShownStep, race,
 };
-use quorate_scenario::{Scenario, race};
-use quorate_simulator::{Action, Setup};
+use quorate_scenario::Scenario;
+use quorate_simulator::Action;
 use yew::{Callback, MouseEvent, hook, use_context};
 
 use crate::jobs::JobHandle;
@@ -150,8 +150,8 @@ impl SimulatorContext {
 
     /// Plays a new run in which two proposals compete.
     pub(crate) fn start_race(&self) {
-        let setup = self.session.read(|session| *session.world().setup());
-        if let Some(scenario) = race(&Setup { seed: browser::random_seed(), ..setup }) {
+        let current = self.session.read(Session::scenario);
+        if let Some(scenario) = race(&current, browser::random_seed()) {
             start_run(&scenario, &self.app.dispatcher());
             self.app.dispatch(AppAction::PlayWhenOpened(true));
         }

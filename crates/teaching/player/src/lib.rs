@@ -53,7 +53,7 @@ pub use pace::PacePreference;
 pub use player::{PlaybackPosition, Player, Settings};
 pub use session::{
     Breakpoints, Citation, Execution, LEAD_IN_TO_VIOLATION, PendingSeek, Session, StallReason,
-    grid_narration, has_occurred, initial_scenario, initial_setup, rounded_percentage,
-    skip_idle_start,
+    grid_narration, has_occurred, initial_scenario, initial_setup, race, rounded_percentage,
+    skip_idle_start, textbook_case,
 };
 pub use speed::{PaceChoice, Speed};

@@ -2,9 +2,9 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::time::SECOND;
-use quorate_core::{Language, Mark, Service};
-use quorate_player::{ClusterOutcome, NextAction, OutcomeKind};
-use quorate_scenario::{Scenario, action, decode, link, race};
+use quorate_core::{Language, Recipients, Service};
+use quorate_player::{ClusterOutcome, NextAction, OutcomeKind, race};
+use quorate_scenario::{Scenario, action, decode, link};
 use quorate_simulator::{Detail, Record, Run, Setup, Timestamp, World};
 
 fn play(script: &str) -> Run {
@@ -104,20 +104,30 @@ fn a_violation_takes_precedence() {
 }
 
 #[test]
-fn a_race_is_contested_and_ends_with_one_value_for_any_seed() {
+fn races_show_a_collision_or_alternate_between_adoption_and_duel_for_any_seed() {
     for protocol in PROTOCOLS {
+        let is_broadcast = protocol.meta().recipients == Recipients::All;
         for seed in quorate_test_tiers::seeds(8, 200) {
-            let scenario = race(&Setup { clients: 0, ..Setup::new(*protocol, seed) });
-            assert_eq!(scenario.is_some(), protocol.meta().service == Service::SingleDecision);
-            let Some(scenario) = scenario else { continue };
-            let mut run = Run::new(&scenario.setup, &scenario.actions);
-            let mut record = Record::new(Detail::All);
-            run.run_until(Timestamp::at(10 * SECOND), u64::MAX, &mut record);
-            let rules = || record.events.iter().flat_map(|it| &it.rules).map(|it| it.rule);
-            let is_duel = rules().filter(|it| it.id == "PREPARES").count() > 1;
-            let is_collision = rules().any(|it| it.mark == Some(Mark::Fault));
-            assert!(is_duel || is_collision, "{}", link(&scenario));
-            assert!(sentence(run.world()).contains(" is chosen."), "{}", link(&scenario));
+            let mut current = Scenario::new(Setup { clients: 0, ..Setup::new(*protocol, seed) });
+            for expected in ["ADOPTS", "PREPARES", "ADOPTS"] {
+                let scenario = race(&current, seed);
+                assert_eq!(scenario.is_some(), protocol.meta().service == Service::SingleDecision);
+                let Some(scenario) = scenario else { break };
+                let mut run = Run::new(&scenario.setup, &scenario.actions);
+                let mut record = Record::new(Detail::All);
+                run.run_until(Timestamp::at(10 * SECOND), u64::MAX, &mut record);
+                let rules = || record.events.iter().flat_map(|it| &it.rules);
+                let count = |id| rules().filter(|it| it.rule.id == id).count();
+                let is_simultaneous = scenario.actions[0].at == scenario.actions[1].at;
+                let is_shown = match expected {
+                    _ if is_broadcast => count("SEES_COLLISION") > 0,
+                    "ADOPTS" => count(expected) > 0,
+                    _ => count(expected) > 1 && is_simultaneous,
+                };
+                assert!(is_shown, "{expected}: {}", link(&scenario));
+                assert!(sentence(run.world()).contains(" is chosen."), "{}", link(&scenario));
+                current = scenario;
+            }
         }
     }
 }

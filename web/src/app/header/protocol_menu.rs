@@ -2,7 +2,7 @@
 
 use quorate_catalog::{Entry, families};
 use quorate_core::{AnyProtocol, tr};
-use quorate_player::{Player, Session, initial_setup};
+use quorate_player::{Player, Session, initial_setup, textbook_case};
 use quorate_scenario::find_protocol;
 use quorate_scenario::limits::NODES_MAX;
 use yew::platform::spawn_local;
@@ -148,7 +148,7 @@ fn new_run(sim: &SimulatorContext, protocol: &'static dyn AnyProtocol) -> Route 
         && protocol.opening().is_none();
     let setup = initial_setup(protocol, browser::random_seed());
     match with_nodes(&setup, current.nodes) {
-        Ok(scenario) if keeps_size => route_to_replay(&scenario),
+        Ok(scenario) if keeps_size => route_to_replay(&textbook_case(scenario)),
         _ => Route::Simulator(Source::NewRun(Some(protocol.meta().id.to_owned()))),
     }
 }

@@ -53,7 +53,7 @@ impl OutcomeKind {
 pub enum NextAction {
     /// Repair a fault.
     Repair(Action),
-    /// Start a [race](quorate_scenario::race).
+    /// Start a [race](crate::race).
     Race,
 }
 

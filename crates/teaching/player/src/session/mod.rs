@@ -11,6 +11,8 @@ mod execution;
 mod grid_summary;
 mod narration;
 mod properties;
+mod race;
+mod seed_search;
 mod seek;
 mod start;
 
@@ -30,6 +32,8 @@ pub use budget::{PendingSeek, StallReason};
 pub use execution::{Citation, Execution};
 pub use grid_summary::{grid_narration, rounded_percentage};
 pub use properties::has_occurred;
+pub use race::race;
+pub use seed_search::textbook_case;
 pub(crate) use start::EVENTS_MAX;
 pub use start::{LEAD_IN_TO_VIOLATION, initial_scenario, initial_setup, skip_idle_start};
 

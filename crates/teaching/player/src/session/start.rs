@@ -8,8 +8,8 @@ use quorate_diagram::PanelCache;
 use quorate_scenario::{Scenario, opening, opening_actions};
 use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timeline, Timestamp};
 
-use super::Session;
 use super::budget::{self, SeekPurpose};
+use super::{Session, textbook_case};
 use crate::Host;
 
 /// The maximum number of events in a replay that blocks the page.
@@ -95,9 +95,10 @@ impl Session {
         Self { unattended_until, ..Self::open_for(scenario, SeekPurpose::ShowFirstMark) }
     }
 
-    /// Starts a run with default settings, shortly before its first message.
+    /// Starts a run with default settings, shortly before its first message. The search for the
+    /// [textbook case](textbook_case) starts at `seed`.
     pub fn new_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Self {
-        let scenario = initial_scenario(initial_setup(protocol, seed));
+        let scenario = textbook_case(initial_scenario(initial_setup(protocol, seed)));
         let start = skip_idle_start(scenario.clone()).end.map_or(0, |end| end.tick);
         let mut session = Self::open(scenario);
         session.seek(start);

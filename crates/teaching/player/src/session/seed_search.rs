@@ -1,0 +1,123 @@
+//! Chooses the seed of a run that the page starts. The seed is part of the run's link, so a link
+//! replays the same run whatever the search would choose.
+
+use quorate_core::time::SECOND;
+use quorate_core::{Mark, Outcome, Tick, Tone};
+use quorate_scenario::Scenario;
+use quorate_simulator::{Detail, Event, EventKind, Packet, Record, Run, Setup, World};
+
+/// The limits of a search, which blocks the page.
+const SEEDS_MAX: u64 = 128;
+const EVENTS_MAX: u64 = 500;
+/// By this time, the request of a new run has completed.
+const OPENING_END: Tick = 3 * SECOND / 2;
+
+/// Returns the scenario with the first suitable seed, counting up from its own. A chosen seed
+/// therefore chooses itself after a reload. If none is suitable, the scenario stays as it is.
+pub(super) fn choose_seed(scenario: Scenario, is_suitable: fn(&Scenario) -> bool) -> Scenario {
+    for offset in 0..SEEDS_MAX {
+        let setup = Setup { seed: scenario.setup.seed.wrapping_add(offset), ..scenario.setup };
+        let candidate = Scenario { setup, ..scenario.clone() };
+        if is_suitable(&candidate) {
+            return candidate;
+        }
+    }
+    scenario
+}
+
+/// True if an event before `end` matches. The function also receives the state after the event.
+pub(super) fn has_event(
+    scenario: &Scenario,
+    end: Tick,
+    matches: &mut dyn FnMut(&World, &Event) -> bool,
+) -> bool {
+    let mut run = Run::unchecked(&scenario.setup, &scenario.actions);
+    let mut record = Record::new(Detail::Steps);
+    while run.world().events() < EVENTS_MAX && run.next_tick().is_some_and(|tick| tick < end) {
+        run.step(&mut record);
+        if record.events.drain(..).any(|event| matches(run.world(), &event)) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Chooses a seed with which a new run shows the textbook case: no rival, rejection, redirect or
+/// retry. A script keeps its seed, because its handlers are too slow for a search.
+#[must_use]
+pub fn textbook_case(scenario: Scenario) -> Scenario {
+    if scenario.setup.protocol.source().is_some() {
+        return scenario;
+    }
+    choose_seed(scenario, is_textbook_case)
+}
+
+fn is_textbook_case(scenario: &Scenario) -> bool {
+    let mut epochs = vec![0; scenario.setup.nodes.into()];
+    let mut candidate = None;
+    !has_event(scenario, OPENING_END, &mut |world, event| {
+        if let Some(node) = event.location
+            && let Some(summary) = event.after.and_then(|it| it.summary)
+            && let Some(epoch) = epochs.get_mut(node.index())
+        {
+            // A candidate starts an epoch when its own timer expires. The others follow a message.
+            let is_new = std::mem::replace(epoch, summary.epoch) < summary.epoch;
+            let is_candidate = is_new && matches!(event.kind, EventKind::Fired(_));
+            if is_candidate && candidate.replace(node).is_some() {
+                return true;
+            }
+        }
+        is_detour(world, event)
+    })
+}
+
+fn is_detour(world: &World, event: &Event) -> bool {
+    let kinds = world.setup().protocol.meta().message_kinds;
+    let is_rejection = |packet: &Packet| match packet {
+        Packet::Message(message) => {
+            kinds.get(message.kind()).is_some_and(|kind| kind.tone == Tone::Rejection)
+        }
+        Packet::Reply(reply) => !matches!(reply.outcome, Outcome::Done(_)),
+        Packet::Request(_) => false,
+    };
+    let mut marks = event.rules.iter().filter_map(|fired| fired.rule.mark);
+    matches!(event.kind, EventKind::ClientTimeout)
+        || event.sent.iter().any(|sent| is_rejection(&sent.packet))
+        || marks.any(|mark| matches!(mark, Mark::TwoLeaders | Mark::Rollback | Mark::Fault))
+}
+
+#[cfg(test)]
+mod tests {
+    use quorate_catalog::PROTOCOLS;
+    use quorate_simulator::Timestamp;
+
+    use super::*;
+    use crate::Session;
+
+    /// The start of the IDs of the rules that a detour fires. The search does not know them.
+    const DETOURS: [&str; 3] = ["REJECTS", "REFUSES", "REDIRECTS"];
+    const CANDIDACIES: [&str; 2] = ["STARTS_ELECTION", "PREPARES"];
+
+    #[test]
+    fn a_new_run_is_the_textbook_case() {
+        for protocol in PROTOCOLS {
+            for seed in quorate_test_tiers::seeds(3, 200) {
+                let scenario = Session::new_run(*protocol, seed * SEEDS_MAX).scenario();
+                let link = quorate_scenario::link(&scenario);
+                assert!(is_textbook_case(&scenario), "{link}");
+                let reloaded = Session::new_run(*protocol, scenario.setup.seed).scenario();
+                assert_eq!(reloaded.setup.seed, scenario.setup.seed, "{link}");
+                let mut record = Record::new(Detail::All);
+                let mut run = Run::new(&scenario.setup, &scenario.actions);
+                run.run_until(Timestamp::at(OPENING_END), u64::MAX, &mut record);
+                let rules = record.events.iter().flat_map(|it| &it.rules).map(|it| it.rule.id);
+                let rules: Vec<_> = rules.collect();
+                for detour in DETOURS {
+                    assert!(!rules.iter().any(|id| id.starts_with(detour)), "{link}");
+                }
+                let candidacies = rules.iter().filter(|id| CANDIDACIES.contains(id));
+                assert!(candidacies.count() <= 1, "{link}");
+            }
+        }
+    }
+}
