@@ -24,10 +24,10 @@ fn product_packages() -> Vec<&'static str> {
     WORKSPACE_ARGS.into_iter().chain(excluded).collect()
 }
 
-/// Selects [`CI_PACKAGES`]. The conformance crate has no tests of its own, but it gives the shared
-/// dependencies the same features as in [`product_packages`], so they are compiled once.
+/// Selects [`CI_PACKAGES`]. `workspace-features` has no tests, but it gives the shared dependencies
+/// the same features as in [`product_packages`], so they are compiled once.
 pub(crate) fn ci_packages() -> Vec<&'static str> {
-    CI_PACKAGES.split(' ').chain(["quorate-conformance"]).flat_map(|name| ["-p", name]).collect()
+    CI_PACKAGES.split(' ').chain(["workspace-features"]).flat_map(|name| ["-p", name]).collect()
 }
 
 /// The name filters of the tests that the quick tier leaves to the CI tier.

@@ -145,6 +145,7 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
             "quorate-scenario",
             "quorate-simulator",
             "quorate-protocol-harness",
+            "workspace-features",
         ]),
     ),
     ("content-build", AllowedDependencies::Nothing),
@@ -154,6 +155,7 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ("xtask", AllowedDependencies::Nothing),
     ("translations", AllowedDependencies::Nothing),
     ("yew-patch", AllowedDependencies::Nothing),
+    ("workspace-features", AllowedDependencies::Only(&["quorate-model-checker"])),
 ];
 
 /// Every package may use the list of languages.
@@ -254,7 +256,7 @@ fn one_package_enables_the_same_features_as_the_workspace() {
     };
     let (catalog, workspace) = (features("--package=quorate-catalog"), features("--workspace"));
     assert_none(catalog.difference(&workspace).map(|package| {
-        format!("crates/tools/conformance/Cargo.toml: enable the other features of {package}")
+        format!("crates/tools/workspace-features/Cargo.toml: enable all features of {package}")
     }));
 }
 
