@@ -87,6 +87,22 @@ fn a_stuck_run_says_why_and_offers_a_repair() {
     page.wait_until("the focus", "return document.activeElement.matches('.sentences')");
 }
 
+#[test]
+fn a_warning_is_visible_beside_the_latest_sentence_on_small_screens() {
+    let run = "#/lab?s=1.two-phase-commit.n4.x7.w0~10.crash.A~20.X.L.S5~700.end";
+    for (query, width, height) in [("?embed=1&play=0", 688, 480), ("?play=0", 390, 844)] {
+        let page = PageBuilder::new(&format!("{query}{run}")).size(width, height).open();
+        page.wait_until(
+            "both lines inside the narration",
+            "const box = (it) => document.querySelector(it)?.getBoundingClientRect();
+            const outer = box('.narration');
+            return ['.run-warning.is-stuck', '.sentences > :last-child'].map(box).every((it) =>
+                it?.height > 0 && it.top >= outer.top && it.bottom <= outer.bottom
+                    && it.right <= outer.right)",
+        );
+    }
+}
+
 mod smoke {
     use super::*;
 

@@ -51,7 +51,8 @@ pub(crate) fn leak_rule(id: &str, narration: &Localized) -> &'static RuleInfo {
     let parts = format!("node,text,call,\0{}", translations.join("\0"));
     let template = *Box::leak(Box::new(Phrase::<3>::new(parts.leak()))).template();
     let id = id.to_owned().leak();
-    Box::leak(Box::new(RuleInfo { id, source: "", template, mark: None, is_minor: false }))
+    let rule = RuleInfo { id, source: "", template, mark: None, is_minor: false, stake: None };
+    Box::leak(Box::new(rule))
 }
 
 /// Replaces `{field}` and `{field:node}`. A placeholder without a field remains visible.

@@ -6,7 +6,7 @@
 
 use crate::meta::{Parameters, RuleInfo};
 use crate::shared_vec::SharedVec;
-use crate::text::Phrase;
+use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
 use crate::{NodeId, StableHash};
 
@@ -88,8 +88,26 @@ pub struct Rounds {
     pub start: &'static RuleInfo,
     /// The rules by which a node stores an update from a peer.
     pub arrivals: &'static [&'static RuleInfo],
-    /// The rule by which a node stops spreading an update.
-    pub stop: &'static RuleInfo,
+    /// Given the sentences of a start and of an arrival, true if the arrival brings that update.
+    pub brings: fn(&Text, &Text) -> bool,
+    /// A further rule that the sentence of a round stands for.
+    pub implied: &'static RuleInfo,
+    /// The rules by which a node loses updates that it has stored.
+    pub resets: &'static [&'static RuleInfo],
+}
+
+impl Rounds {
+    /// The update that a sentence names.
+    #[must_use]
+    pub fn named_update(text: &Text) -> Option<Argument> {
+        text.arguments().iter().find(|it| matches!(it, Argument::Operation(_))).copied()
+    }
+
+    /// The value of [`Self::brings`] if an arrival names its update.
+    #[must_use]
+    pub fn names_same_update(start: &Text, arrival: &Text) -> bool {
+        Self::named_update(start) == Self::named_update(arrival)
+    }
 }
 
 /// The spread of the latest update, as recorded by the monitor.

@@ -13,7 +13,7 @@ use crate::calculator::Calculator;
 use crate::diagrams::{DiagramSource, Note, Panel};
 use crate::digest::Digest;
 use crate::effect::RuleFired;
-use crate::epidemic::{Epidemic, Propagation};
+use crate::epidemic::{Epidemic, Propagation, Rounds};
 use crate::initial::{DiskProblem, UNCHECKED_SUFFIX};
 use crate::liveness::{FaultState, LivenessGoal};
 use crate::meta::{Bugs, InputInfo, Meta, Parameters, TimerCode};
@@ -623,6 +623,10 @@ impl<P: Protocol> AnyMonitor for ErasedMonitor<P> {
 
     fn propagation(&self) -> Option<&dyn Propagation> {
         self.0.propagation()
+    }
+
+    fn rounds(&self, parameters: &Parameters) -> Option<Rounds> {
+        self.0.rounds(parameters)
     }
 
     fn fork(&self) -> Rc<dyn AnyMonitor> {

@@ -97,7 +97,7 @@ pub use liveness::{FaultState, LivenessGoal};
 pub use meta::{
     AdminCommandInfo, Bug, Bugs, CatalogEntry, Choice, CorrectRules, Environment, Heartbeat, Kind,
     KindCode, Mark, Meta, Metric, MetricUnit, NoticeInfo, Parameter, Parameters, Recipients, Role,
-    Rule, RuleInfo, SearchDefault, SearchLimit, Service, Shape, TimerCode, TimerInfo, Tone,
+    Rule, RuleInfo, SearchDefault, SearchLimit, Service, Shape, Stake, TimerCode, TimerInfo, Tone,
     Transport, Unit,
 };
 pub use process::{NodeSettings, Process, Status, make_mut};

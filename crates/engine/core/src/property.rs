@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use crate::any_message::AnyMessage;
 use crate::calculator::Calculator;
-use crate::epidemic::Propagation;
+use crate::epidemic::{Propagation, Rounds};
 use crate::erase::Node;
 use crate::liveness::{FaultState, LivenessGoal};
 use crate::meta::{Bugs, Parameters};
@@ -331,6 +331,11 @@ pub trait PropertyMonitor<P: Protocol>: Clone + Default + StableHash + 'static {
     fn propagation(&self) -> Option<&dyn Propagation> {
         None
     }
+
+    /// Returns the rounds in which an update spreads, if it does with these settings.
+    fn rounds(&self, parameters: &Parameters) -> Option<Rounds> {
+        self.propagation()?.rounds(parameters)
+    }
 }
 
 /// The monitor for a protocol without properties.
@@ -585,6 +590,11 @@ pub trait AnyMonitor {
 
     /// See [`PropertyMonitor::propagation`].
     fn propagation(&self) -> Option<&dyn Propagation>;
+
+    /// See [`PropertyMonitor::rounds`].
+    fn rounds(&self, _parameters: &Parameters) -> Option<Rounds> {
+        None
+    }
 
     /// Returns an independent copy.
     fn fork(&self) -> Rc<dyn AnyMonitor>;

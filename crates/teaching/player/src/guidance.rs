@@ -4,8 +4,9 @@ use quorate_core::Tick;
 use quorate_core::time::SECOND;
 use quorate_lesson::RunSide;
 use quorate_scenario::limits::TIME_MAX;
+use quorate_simulator::{Caveat, Promise};
 
-use crate::{ClusterOutcome, Guide, Lull, Mode, Player, Session, Track};
+use crate::{ClusterOutcome, Guide, Lull, Mode, OutcomeKind, Player, Session, Track};
 
 /// Near the time limit, a constant speed takes over, because it stops exactly at the limit.
 const GUIDED_TIME_MAX: Tick = TIME_MAX - 20 * SECOND;
@@ -69,6 +70,24 @@ impl Player {
         }
         let describe = |world: &_| ClusterOutcome::new(world, self.settings.language);
         Some(self.session(side).read_checked_world(describe))
+    }
+
+    /// An outcome that the user should not have to wait for: the cluster is stuck, or message loss
+    /// may delay it without end. It accompanies the narration until [`Self::outcome`] takes over.
+    #[must_use]
+    pub fn warning(&self, side: RunSide) -> Option<ClusterOutcome> {
+        if self.has_narration_ended() || !self.can_guide() || self.is_seeking() {
+            return None;
+        }
+        self.session(side).read_checked_world(|world| {
+            let outcome = ClusterOutcome::new(world, self.settings.language);
+            let is_warning = match outcome.kind {
+                OutcomeKind::Stuck => true,
+                OutcomeKind::NoGuarantee => world.caveat(Promise::Progress) == Some(Caveat::Loss),
+                _ => false,
+            };
+            is_warning.then_some(outcome)
+        })
     }
 
     /// The outcome or, until there is one, the latest sentence.

@@ -21,12 +21,14 @@ pub(crate) fn Narration() -> Html {
     html! { <div class="narration"><Sentences /></div> }
 }
 
-/// Shows the last three sentences. Once nothing new is ahead, the last one is the outcome.
+/// Shows the last three sentences. A warning takes the place of the oldest. Once nothing new is
+/// ahead, the last one is the outcome.
 #[component]
 pub(crate) fn Sentences() -> Html {
     let sim = use_simulator();
     let lines = sim.session.read(|session| session.narration(sim.is_playing()));
     let (list, outcome) = (use_node_ref(), sim.player(|it| it.outcome(sim.session.side())));
+    let warning = sim.player(|it| it.warning(sim.session.side()));
     let next = outcome.as_ref().and_then(|it| it.next.clone());
     let placeholder = if sim.takes_proposals() {
         phrase!("No value has been proposed yet.")
@@ -37,14 +39,18 @@ pub(crate) fn Sentences() -> Html {
     };
     let lull = if sim.is_playing() { sim.player(Player::lull) } else { None };
     let count = lines.len() + usize::from(outcome.is_some());
-    let sentences = lines.iter().zip(1..).skip(count.saturating_sub(SENTENCES_MAX));
+    let room = SENTENCES_MAX - usize::from(warning.is_some());
+    let sentences = lines.iter().zip(1..).skip(count.saturating_sub(room));
     let sentences = sentences.map(|(line, at)| sentence(&sim, line, at == count));
     html! {
         <>
             <div class="sentences" tabindex="-1" ref={list.clone()}>
-                { for sentences }
+                if let Some(warning) = &warning {
+                    { outcome::headline(&sim, warning, "run-warning") }
+                }
+                <>{ for sentences }</>
                 if let Some(outcome) = &outcome {
-                    { outcome::headline(&sim, outcome) }
+                    { outcome::headline(&sim, outcome, "run-outcome") }
                 } else if lines.is_empty() {
                     <p class="is-empty">{ sim.tr(placeholder) }</p>
                 }

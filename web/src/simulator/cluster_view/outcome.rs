@@ -9,7 +9,12 @@ use crate::simulator::actions::button_label;
 use crate::simulator::context::SimulatorContext;
 use crate::widgets::{Icon, icon};
 
-pub(super) fn headline(sim: &SimulatorContext, outcome: &ClusterOutcome) -> Html {
+/// Renders an outcome. `place` is the class that makes it the last line, or a warning above it.
+pub(super) fn headline(
+    sim: &SimulatorContext,
+    outcome: &ClusterOutcome,
+    place: &'static str,
+) -> Html {
     let (class, symbol) = match outcome.kind {
         OutcomeKind::Violated => (Some("is-violated"), Some(Icon::Warning)),
         OutcomeKind::Settled => (Some("is-settled"), Some(Icon::Check)),
@@ -22,7 +27,7 @@ pub(super) fn headline(sim: &SimulatorContext, outcome: &ClusterOutcome) -> Html
         None => ("", sentence.as_str()),
     };
     html! {
-        <p class={classes!("run-outcome", class)}>
+        <p class={classes!(place, class)}>
             <b>{ symbol.map(icon) }{ headline }</b><span>{ rest }</span>
         </p>
     }

@@ -23,6 +23,8 @@ struct AnnouncerState {
     /// The kinds of outcome announced since that sentence. A background workload can make them
     /// alternate without end.
     outcomes: RefCell<Vec<OutcomeKind>>,
+    /// The kind of the warning that accompanies the sentences. It is announced only once.
+    warning: Cell<Option<OutcomeKind>>,
     announced_at_ms: Cell<f64>,
     /// The total number of lines announced, used to generate unique keys.
     count: Cell<usize>,
@@ -56,10 +58,19 @@ pub(crate) fn Announcer() -> Html {
         let outcome = session
             .player(|it| it.outcome(session.side()))
             .filter(|it| !announced.contains(&it.kind));
+        let warning = session.player(|it| it.warning(session.side()));
+        let kind = warning.as_ref().map(|it| it.kind);
+        let previous = announcer_state.warning.replace(kind);
+        let outcome = outcome.or(warning.filter(|_| previous != kind));
         let line = match (sentence, outcome) {
-            (Some(line), _) if is_new => {
+            (Some(line), outcome) if is_new => {
                 announced.clear();
-                line.render(language)
+                let mut line = line.render(language);
+                if let Some(outcome) = outcome {
+                    announced.push(outcome.kind);
+                    line = format!("{line}\n{}", outcome.sentence(language));
+                }
+                line
             }
             (_, Some(outcome)) => {
                 announced.push(outcome.kind);

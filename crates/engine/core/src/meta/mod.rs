@@ -20,7 +20,7 @@ pub use self::input::{
 };
 pub use self::message::{Heartbeat, Kind, KindCode};
 pub use self::parameter::{Choice, PARAMETERS_MAX, Parameter, Parameters, Unit};
-pub use self::rule::{Mark, Rule, RuleInfo};
+pub use self::rule::{Mark, Rule, RuleInfo, Stake};
 pub use self::timer::{TimerCode, TimerInfo};
 use crate::text::{Phrase, Text};
 use crate::time::Tick;

@@ -17,6 +17,30 @@ pub struct RuleInfo {
     pub mark: Option<Mark>,
     /// True if the rule is routine or follows from another one, so guided playback omits it.
     pub is_minor: bool,
+    /// Why guided playback must keep the rule's sentences apart from others, if it must.
+    pub stake: Option<Stake>,
+}
+
+impl RuleInfo {
+    /// True if no other rule of the same instant may replace this rule's sentence.
+    #[must_use]
+    pub const fn is_essential(&self) -> bool {
+        matches!(self.stake, Some(Stake::Adoption | Stake::Reversal))
+            || matches!(self.mark, Some(Mark::Rollback | Mark::Fault))
+    }
+}
+
+/// What a rule means for a contest between candidates, proposers or values.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Stake {
+    /// The node enters a contest.
+    Candidacy,
+    /// The node supports the sender of the message.
+    Vote,
+    /// The node chooses what to propose from the votes that others report.
+    Adoption,
+    /// The node discards or replaces what it had accepted, as in a truncation.
+    Reversal,
 }
 
 /// A rule whose description has exactly `N` placeholders. Declared by [`rules!`](crate::rules).
@@ -31,9 +55,9 @@ impl<const N: usize> Rule<N> {
         source: &'static str,
         phrase: &'static Phrase<N>,
         mark: Option<Mark>,
-        is_minor: bool,
+        (is_minor, stake): (bool, Option<Stake>),
     ) -> Self {
-        Self(RuleInfo { id, source, template: *phrase.template(), mark, is_minor })
+        Self(RuleInfo { id, source, template: *phrase.template(), mark, is_minor, stake })
     }
 
     /// Returns the rule's metadata, whose type does not depend on `N`.
@@ -77,7 +101,8 @@ pub enum Mark {
 /// Declares a protocol's rules and lists them in `RULES`. Use it at most once per module.
 ///
 /// Each entry has a name, placeholders, a source, an optional timeline marker, and a description.
-/// `is minor` before the description sets [`RuleInfo::is_minor`].
+/// `is minor` before the description sets [`RuleInfo::is_minor`], and `is candidacy`, `is vote`,
+/// `is adoption` or `is reversal` sets [`RuleInfo::stake`].
 ///
 /// To include rules that are declared elsewhere, list them first in brackets.
 ///
@@ -90,12 +115,16 @@ pub enum Mark {
 /// ```
 #[macro_export]
 macro_rules! rules {
-    (@is minor) => { true };
-    (@is) => { false };
+    (@is minor) => { (true, None) };
+    (@is candidacy) => { (false, Some($crate::Stake::Candidacy)) };
+    (@is vote) => { (false, Some($crate::Stake::Vote)) };
+    (@is adoption) => { (false, Some($crate::Stake::Adoption)) };
+    (@is reversal) => { (false, Some($crate::Stake::Reversal)) };
+    (@is) => { (false, None) };
     ($([$($shared:path),+])? $(
         $(#[$attr:meta])*
         $name:ident $(($($parameter:ident),+))? from $source:literal $(marks $mark:ident)?
-            $(is $minor:ident)? = $english:literal $(| $plural:literal)? $(as $context:ident)?;
+            $(is $class:ident)? = $english:literal $(| $plural:literal)? $(as $context:ident)?;
     )*) => {
         $(
             $(#[$attr])*
@@ -109,8 +138,8 @@ macro_rules! rules {
                 #[allow(unused_mut, unused_assignments)]
                 let mut mark = None;
                 $(mark = Some($crate::Mark::$mark);)?
-                let is_minor = $crate::rules!(@is $($minor)?);
-                $crate::Rule::new(stringify!($name), $source, phrase, mark, is_minor)
+                let class = $crate::rules!(@is $($class)?);
+                $crate::Rule::new(stringify!($name), $source, phrase, mark, class)
             };
         )*
 

@@ -15,11 +15,11 @@ quorate_core::rules! {
         "{node} receives a late Answer from {higher}, which it has already marked as down";
     HALTS(node, lower) from "Garcia-Molina 1982, election" =
         "{node} sends Halt to {lower} before taking over";
-    IS_HALTED(node, higher) from "Garcia-Molina 1982, election" =
+    IS_HALTED(node, higher) from "Garcia-Molina 1982, election" is vote =
         "{node} suspends its work while {higher} takes over as coordinator";
     LEADS(node) from "Garcia-Molina 1982, election" marks Election =
         "{node} becomes the coordinator and notifies the nodes with lower IDs";
-    FOLLOWS(node, coordinator) from "Garcia-Molina 1982, reorganization" =
+    FOLLOWS(node, coordinator) from "Garcia-Molina 1982, reorganization" is vote =
         "{node} accepts {coordinator} as the coordinator";
     DOES_NOT_FOLLOW(node, other) from "Garcia-Molina 1982, reorganization" =
         "{node} ignores the Coordinator message from {other} because another election has started";

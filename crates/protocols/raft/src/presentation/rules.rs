@@ -7,9 +7,9 @@ quorate_core::rules! {
         "{node} adopts the higher term {term} and clears its vote";
     STEPS_DOWN(node) from "Raft §5.1" =
         "{node} steps down and becomes a follower";
-    STARTS_ELECTION(node, term, trigger) from "Raft §5.2" =
+    STARTS_ELECTION(node, term, trigger) from "Raft §5.2" is candidacy =
         "{node} {trigger}, becomes a candidate for term {term} and votes for itself";
-    GRANTS_VOTE(node, candidate, term) from "Raft §5.2, §5.4.1" =
+    GRANTS_VOTE(node, candidate, term) from "Raft §5.2, §5.4.1" is vote =
         "{node} votes for {candidate} in term {term}";
     REFUSES_OLD_TERM(node, term, current) from "Raft §5.1" =
         "{node} is already in term {current} and rejects a candidate for term {term}";
@@ -51,9 +51,9 @@ quorate_core::rules! {
         "{node} has already applied {operation} and returns the stored result";
     IGNORES_REPEATED(node, operation) from "Thesis §6.3" =
         "{node} skips a duplicate of {operation} in the log";
-    ASKS_FOR_PRE_VOTES(node, term) from "Thesis §9.6" =
+    ASKS_FOR_PRE_VOTES(node, term) from "Thesis §9.6" is candidacy =
         "{node} times out and requests pre-votes for term {term}";
-    GRANTS_PRE_VOTE(node, candidate, term) from "Thesis §9.6" =
+    GRANTS_PRE_VOTE(node, candidate, term) from "Thesis §9.6" is vote =
         "{node} grants {candidate} a pre-vote for term {term}";
     HEARS_LEADER(node, candidate, leader) from "Thesis §4.2.3, §9.6" =
         "{node} rejects candidate {candidate}: leader {leader} is still active";
@@ -104,7 +104,7 @@ quorate_core::rules! {
          {old} and {new}";
     ADOPTS_CONFIGURATION(node, index) from "Thesis §4.1" =
         "{node} appends the configuration at index {index} and starts using it immediately";
-    ROLLS_BACK(node, voters) from "Thesis §4.1" =
+    ROLLS_BACK(node, voters) from "Thesis §4.1" is reversal =
         "{node} has truncated a configuration entry and reverts to the voter set {voters}";
     COMMITS_CONFIGURATION(node, index) from "Thesis §4.1" =
         "{node} has committed the configuration at index {index}";
@@ -127,7 +127,7 @@ quorate_core::rules! {
         "{node} ignores the snapshot up to index {index}: its commit index is already {commit}";
     INSTALLS_PREFIX(node, index) from "Raft Figure 13, InstallSnapshot 6" =
         "{node} installs the snapshot up to index {index} and keeps the rest of its log";
-    INSTALLS_SNAPSHOT(node, index) from "Raft Figure 13, InstallSnapshot 7" =
+    INSTALLS_SNAPSHOT(node, index) from "Raft Figure 13, InstallSnapshot 7" is reversal =
         "{node} discards its whole log and installs the snapshot up to index {index}";
     READS_LOCALLY(node, operation) from "Thesis §6.4" =
         "{node} serves {operation} from its local state, which may be stale";

@@ -71,7 +71,7 @@ quorate_core::rules! {
         "{node} closes its old ring in the transitional configuration {members}";
     DELIVERS_TRANSITIONAL(node, operation, number) from "Totem §7.2" =
         "{node} delivers {operation} (#{number} in the old ring) in the transitional configuration";
-    LEAVES_OUT(node, operation, number) from "Totem §7.2" =
+    LEAVES_OUT(node, operation, number) from "Totem §7.2" is reversal =
         "{node} discards {operation} (#{number} in the old ring), which may depend on a lost \
          message";
     INSTALLS(node, ring, members) from "Totem §7.2" marks Election =

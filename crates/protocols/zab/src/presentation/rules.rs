@@ -35,14 +35,14 @@ quorate_core::rules! {
         "{node} closes the connection from {from} because {node} is already following {leader}";
     PROPOSES_EPOCH(node, epoch) from "Zab, Phase 1" =
         "{node} proposes epoch {epoch}, higher than any its quorum has accepted";
-    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" =
+    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" is vote =
         "{node} accepts epoch {epoch} from {leader} and will reject any lower epoch";
     REFUSES_OLD_EPOCH(node, epoch, accepted) from "Zab, Phase 1" =
         "{node} rejects epoch {epoch} because it has already accepted epoch {accepted}";
     REFUSES_WHO_IS_AHEAD(node, from) from "Leader.java, waitForEpochAck" =
         "{node} disconnects {from}, whose history is more recent (higher currentEpoch, or equal \
          currentEpoch and higher zxid)";
-    ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" =
+    ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" is adoption =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}";
     SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
         "{node} sends an empty DIFF to {learner}, which is already up to date";

@@ -1,6 +1,6 @@
 //! Decides whether a sentence starts a beat, joins one, or is only counted.
 
-use quorate_core::{CompactSort, Language, NodeId, Text, Tick, text};
+use quorate_core::{CompactSort, Language, NodeId, Stake, Text, Tick, text};
 use quorate_simulator::Group;
 
 use super::log::{EventLog, Owner, Prominence, Trigger};
@@ -132,7 +132,7 @@ pub(super) struct Beats {
 impl Beats {
     /// Adds the sentences of one event. Of a node's rules, the most important gets the sentence.
     /// Among equals, that is the first after a timeout, which names the cause, and otherwise the
-    /// last, which names the result.
+    /// last, which names the result. An essential rule gets a sentence of its own.
     pub(super) fn add_event(&mut self, sentences: &[Sentence], log: &mut EventLog) {
         let trigger = log.entries.back().map(|entry| entry.trigger);
         for group in sentences.chunk_by(|one, next| one.rank().and(next.rank()).is_some()) {
@@ -152,7 +152,9 @@ impl Beats {
         if self.join(&sentence, hop, log) {
             return;
         }
-        if let Some(index) = self.repeated_beat(&sentence) {
+        if let Some(index) = self.repeated_beat(&sentence)
+            && !self.is_news_in_contest(&sentence, hop)
+        {
             self.list[index].repeats.push((sentence.event, sentence.text));
             self.recent_repeats.push((sentence, index));
             return log.promote(sentence.event, Prominence::Repeated);
@@ -205,7 +207,8 @@ impl Beats {
 
     /// Adds the sentence to a beat in which other nodes are doing the same, if there is one.
     fn join(&mut self, sentence: &Sentence, hop: Tick, log: &mut EventLog) -> bool {
-        let Some((index, beat)) = self.precedents(sentence).next() else { return false };
+        let own_side = self.precedents(sentence).find(|it| !it.1.sentence.is_rival_of(sentence));
+        let Some((index, beat)) = own_side else { return false };
         let latest = beat.members.last().map_or(beat.sentence.tick, |member| member.sentence.tick);
         // A node that does the same for several peers in a row needs only one sentence.
         let is_another_peer = sentence.tick <= beat.sentence.tick + JOIN_HOPS * hop
@@ -214,6 +217,7 @@ impl Beats {
             || sentence.kind == (Kind::Election { has_leader: true })
             || sentence.tick > latest + JOIN_HOPS * hop
             || beat.includes(sentence.node) && !is_another_peer
+            || self.has_later_line(index, sentence)
         {
             return false;
         }
@@ -230,6 +234,43 @@ impl Beats {
         true
     }
 
+    /// True if a line below the beat `index` names the sentence's node. In that beat, the sentence
+    /// would seem to have come first.
+    fn has_later_line(&self, index: usize, sentence: &Sentence) -> bool {
+        sentence.node.is_some()
+            && self.list[index + 1..].iter().any(|it| it.includes(sentence.node))
+    }
+
+    /// True if the sentence's node has joined a line with a later event.
+    fn has_joined_since(&self, sentence: &Sentence) -> bool {
+        let mut members = self.memory().flat_map(|(_, beat)| beat.others());
+        members.any(|it| it.node == sentence.node && it.event > sentence.event)
+    }
+
+    /// True if a contest that is being narrated needs a line for this sentence. Later contests are
+    /// only counted, until one of them succeeds.
+    fn is_news_in_contest(&self, sentence: &Sentence, hop: Tick) -> bool {
+        let is_recent = |beat: &Beat| sentence.tick <= beat.sentence.tick + CAUSE_HOPS * hop;
+        match self.precedents(sentence).find(|it| !it.1.sentence.is_rival_of(sentence)) {
+            // The node comes over from a rival, which is how a contest is decided.
+            Some((index, beat)) => {
+                let mut later =
+                    self.list[index + 1..].iter().filter(|it| it.includes(sentence.node));
+                sentence.rule.is_some_and(|rule| rule.stake == Some(Stake::Vote))
+                    && is_recent(beat)
+                    && !beat.includes(sentence.node)
+                    && later.any(|it| it.sentence.has_same_rule(sentence))
+            }
+            None => self.precedents(sentence).next().is_some_and(|(_, rival)| is_recent(rival)),
+        }
+    }
+
+    /// True if the narration has said that the client resent the sentence's request.
+    fn follows_retry(&self, sentence: &Sentence) -> bool {
+        let mut beats = self.memory().map(|(_, beat)| &beat.sentence);
+        beats.any(|it| (it.kind, it.owner) == (Kind::Retry, sentence.owner))
+    }
+
     /// The index of the beat that has already said this.
     fn repeated_beat(&self, sentence: &Sentence) -> Option<usize> {
         let mut precedents = self.precedents(sentence);
@@ -241,6 +282,8 @@ impl Beats {
             Kind::Election { has_leader: false } => {
                 precedents.find(|(_, beat)| beat.sentence.has_same_predicate(sentence))
             }
+            // A retry fails in the same way at the next node, or else leads to something new.
+            Kind::UserOperation if self.follows_retry(sentence) => precedents.next(),
             // The user's update is news at each of the first nodes, so that it visibly spreads.
             Kind::UserOperation => {
                 let nodes: usize = precedents.clone().map(|(_, beat)| 1 + beat.members.len()).sum();
@@ -253,13 +296,16 @@ impl Beats {
                 precedents.find(|(_, beat)| is_long || beat.sentence.text == sentence.text)
             }
             // The workload is the background, which an intervention does not make new.
-            Kind::Rule if sentence.owner == Owner::Workload => {
+            Kind::Rule if sentence.owner == Owner::Workload && !sentence.is_essential() => {
                 self.memory().find(|(_, beat)| beat.sentence.has_same_rule(sentence))
             }
             Kind::Loss if sentence.node.is_some() => {
                 precedents.find(|(_, beat)| beat.sentence.has_same_predicate(sentence))
             }
-            Kind::Rule | Kind::Loss => precedents.next(),
+            Kind::Rule | Kind::Loss | Kind::Retry => {
+                let own_side = precedents.clone().find(|it| !it.1.sentence.is_rival_of(sentence));
+                own_side.or_else(|| precedents.next())
+            }
         };
         repeated.map(|(index, _)| index)
     }
@@ -272,6 +318,10 @@ impl Beats {
         let mut direct = Vec::new();
         // Each hop can have two events: a disk write and a receipt.
         for entry in log.ancestry(sentence.event).take(1 + 2 * CAUSE_HOPS as usize) {
+            // The client's further retries stay counted, along with what led to them.
+            if entry.trigger.is_at_client() && entry.number < sentence.event {
+                break;
+            }
             let own = repeats.iter().rfind(|(repeat, _)| repeat.event == entry.number);
             direct.extend(own.map(|(repeat, _)| (repeat, entry.parent)));
         }
@@ -286,6 +336,7 @@ impl Beats {
                     (cause.event == repeat.event || parent == Some(*cause_parent))
                         && cause.has_same_rule(repeat)
                 })
+                && !self.has_joined_since(repeat)
             {
                 self.list[*index].repeats.retain(|(event, _)| *event != repeat.event);
                 causes.push(*repeat);

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    Argument, Command, NodeId, Outcome, Phrase, RequestId, Text, Tick, TimerCode, Tone,
+    Argument, Command, NodeId, Outcome, Phrase, RequestId, Stake, Text, Tick, TimerCode,
 };
 use quorate_simulator::{
     Action, Event, EventKind, LossReason, MessageFault, MessageId, NetworkChange, Packet, World,
@@ -57,13 +57,24 @@ pub enum Prominence {
     Featured,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Trigger {
     Message(MessageId),
     DiskWrite,
     Timer(NodeId, TimerCode),
     ClientTimeout(NodeId),
     Other,
+}
+
+impl Trigger {
+    /// True if the event happens at a client.
+    pub(super) const fn is_at_client(self) -> bool {
+        match self {
+            Self::Message(message) => message.to.is_client(),
+            Self::ClientTimeout(_) => true,
+            Self::DiskWrite | Self::Timer(..) | Self::Other => false,
+        }
+    }
 }
 
 pub(super) struct Flight {
@@ -80,7 +91,6 @@ pub(super) struct Loss {
     pub(super) message: MessageId,
     pub(super) label: &'static Phrase<0>,
     pub(super) reason: LossReason,
-    is_reply: bool,
 }
 
 impl Loss {
@@ -88,8 +98,7 @@ impl Loss {
         let EventKind::Lost(lost) = &event.kind else { return None };
         let Packet::Message(payload) = &lost.packet else { return None };
         let kind = world.setup().protocol.meta().message_kinds.get(payload.kind())?;
-        let is_reply = matches!(kind.tone, Tone::Success | Tone::Rejection);
-        Some(Self { message: lost.message, label: kind.label, reason: lost.reason, is_reply })
+        Some(Self { message: lost.message, label: kind.label, reason: lost.reason })
     }
 }
 
@@ -106,6 +115,7 @@ pub(super) struct Entry {
     /// The same, or the event that set the timer.
     cause: u64,
     pub(super) loss: Option<Loss>,
+    is_vote: bool,
     pub(super) owner: Owner,
     pub(super) sent: Vec<Flight>,
     inherited_hops: u8,
@@ -180,21 +190,30 @@ impl EventLog {
         if setter.trigger == timeout.trigger {
             return None;
         }
+        let awaited = match setter.trigger {
+            Trigger::Message(last) => Some((last.from, node)),
+            _ => None,
+        };
         let between = self.after(after.max(setter.number));
         between.take_while(|entry| entry.number < timeout.number).find(|entry| {
-            let Some(Loss { message, is_reply, .. }) = entry.loss else { return false };
+            let Some(Loss { message, .. }) = entry.loss else { return false };
             // A loss that has been narrated or counted needs no second sentence.
             if entry.prominence > Prominence::Routine {
                 return false;
             }
             // The node waits for the peer that last reset the timer, as for a heartbeat…
-            let is_awaited = matches!(setter.trigger, Trigger::Message(last)
-                if (last.from, last.to) == (message.from, message.to));
-            // …or for its own message to return, as for a ping or a token. Nothing answers a reply.
+            if awaited == Some((message.from, message.to)) {
+                return true;
+            }
+            // …or for its own message to return, as for a ping or a token. Nothing answers its
+            // response to that peer, or a vote that goes to another node.
             let causes = std::iter::successors(Some(*entry), |entry| self.get(entry.cause));
             let mut causes = causes.take_while(|cause| cause.number >= setter.number);
-            is_awaited
-                || (message.to == node || !is_reply) && causes.any(|it| it.number == setter.number)
+            let is_response = |cause: &Entry| {
+                matches!(cause.trigger, Trigger::Message(id) if awaited == Some((id.to, id.from)))
+                    || cause.is_vote && message.to != node
+            };
+            !causes.clone().any(is_response) && causes.any(|it| it.number == setter.number)
         })
     }
 
@@ -204,6 +223,13 @@ impl EventLog {
         let trigger = events.next().map(|receipt| receipt.trigger);
         matches!(trigger, Some(Trigger::Message(id)) if id.from == id.to)
             && events.next().is_some_and(|author| author.prominence > Prominence::Routine)
+    }
+
+    /// The node to which a client last sent a request before event `number`.
+    pub(super) fn last_server(&self, client: NodeId, number: u64) -> Option<NodeId> {
+        let earlier = self.entries.range(..self.index(number)?).rev();
+        let mut flights = earlier.flat_map(|entry| &entry.sent);
+        flights.find(|flight| flight.id.from == client).map(|flight| flight.id.to)
     }
 
     /// The owner of the operation that a sentence names.
@@ -275,6 +301,7 @@ impl EventLog {
             parent,
             cause: event.cause,
             loss: Loss::of(event, world),
+            is_vote: event.rules.iter().any(|fired| fired.rule.stake == Some(Stake::Vote)),
             owner,
             sent: sent.collect(),
             inherited_hops,

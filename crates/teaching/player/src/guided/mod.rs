@@ -18,6 +18,8 @@ mod draft;
 mod leg;
 mod log;
 mod narrative;
+#[cfg(test)]
+mod required_tests;
 mod rounds;
 mod sentence;
 

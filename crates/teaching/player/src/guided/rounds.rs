@@ -13,6 +13,8 @@ use super::sentence::{Kind, Sentence};
 /// The spread of one update.
 struct Spread {
     update: Argument,
+    /// The sentence of the node that accepted the update.
+    acceptance: Text,
     owner: Owner,
     start: (u64, Tick),
     /// The event at which each node first stored the update, in order.
@@ -87,22 +89,23 @@ impl Spreads {
         beats: &mut Beats,
         world: &World,
     ) {
-        let propagation = world.history().and_then(|history| history.propagation());
-        let rounds = propagation.and_then(|it| it.rounds(&world.setup().parameters));
+        let rounds = world.history().and_then(|it| it.rounds(&world.setup().parameters));
         let Some(rounds) = &rounds else { return };
         let start = sentences.iter().find(|sentence| sentence.id == rounds.start.id).copied();
-        // The picture follows the newer update, and a wipe takes the update from a node.
-        if (start.is_some() || matches!(event.kind, EventKind::Action(Action::Wipe(_))))
+        let is_reset = matches!(event.kind, EventKind::Action(Action::Wipe(_)))
+            || event.rules.iter().any(|fired| rounds.resets.contains(&fired.rule));
+        // The picture follows the newer update, and a reset takes the update from a node.
+        if (start.is_some() || is_reset)
             && let Some(spread) = self.0.last_mut()
         {
             spread.end.get_or_insert(event.number);
         }
         if let Some(Sentence { event, tick, node: Some(node), owner, text, .. }) = start
-            && let Some(update) = named_update(&text)
+            && let Some(update) = Rounds::named_update(&text)
             && (owner.is_user() || self.0.is_empty())
         {
-            let holders = vec![(event, node)];
-            self.0.push(Spread { update, owner, start: (event, tick), holders, end: None });
+            let (start, holders) = ((event, tick), vec![(event, node)]);
+            self.0.push(Spread { update, acceptance: text, owner, start, holders, end: None });
             // The user's request has just been narrated.
             sentences.retain(|sentence| !owner.is_user() || sentence.id != rounds.start.id);
         }
@@ -111,7 +114,7 @@ impl Spreads {
         if let Some(node) = event.location
             && sentences
                 .iter()
-                .any(|it| is_arrival(it) && named_update(&it.text) == Some(spread.update))
+                .any(|it| is_arrival(it) && (rounds.brings)(&spread.acceptance, &it.text))
             && spread.holders.iter().all(|(_, holder)| *holder != node)
         {
             spread.holders.push((event.number, node));
@@ -123,7 +126,7 @@ impl Spreads {
                 log.promote(event.number, Prominence::Repeated);
             }
         }
-        sentences.retain(|sentence| !is_arrival(sentence) && sentence.id != rounds.stop.id);
+        sentences.retain(|sentence| !is_arrival(sentence) && sentence.id != rounds.implied.id);
     }
 
     /// Adds the count to a round's line. Once the event `next` has started another beat, the line
@@ -151,8 +154,4 @@ impl Spreads {
             spread.end.take_if(|end| *end > events);
         }
     }
-}
-
-fn named_update(text: &Text) -> Option<Argument> {
-    text.arguments().iter().find(|argument| matches!(argument, Argument::Operation(_))).copied()
 }

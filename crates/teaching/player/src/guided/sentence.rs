@@ -2,7 +2,7 @@
 
 use quorate_core::{
     Argument, Command, Language, Mark, NodeId, Operation, OperationResult, Outcome, PooledString,
-    RequestId, RuleFired, Service, Text, Tick, text, tr,
+    RequestId, RuleFired, RuleInfo, Service, Stake, Text, Tick, text, tr,
 };
 use quorate_scenario::{describe_action, loss_label};
 use quorate_simulator::{
@@ -10,7 +10,7 @@ use quorate_simulator::{
     MessagePattern, Packet, World,
 };
 
-use super::log::{Entry, EventLog, Loss, Owner, is_command, is_stage_direction};
+use super::log::{Entry, EventLog, Loss, Owner, Trigger, is_command, is_stage_direction};
 
 /// The rule that a script fires when it opens a prompt.
 pub(crate) const PROMPT_RULE: &str = "ASKS";
@@ -35,6 +35,8 @@ pub(super) enum Kind {
     Round(u64),
     /// A message that was dropped on purpose, or whose loss is behind a timeout.
     Loss,
+    /// A client resends the user's request.
+    Retry,
     Rule,
 }
 
@@ -54,6 +56,9 @@ pub(super) struct Sentence {
     pub(super) is_authored: bool,
     /// The ID of the rule, or of the message kind. It is empty for other sentences.
     pub(super) id: &'static str,
+    pub(super) rule: Option<&'static RuleInfo>,
+    /// What has made the node act.
+    pub(super) trigger: Trigger,
 }
 
 impl Sentence {
@@ -70,6 +75,8 @@ impl Sentence {
             kind,
             is_authored: false,
             id: "",
+            rule: None,
+            trigger: entry.trigger,
         }
     }
 
@@ -100,12 +107,39 @@ impl Sentence {
 
     /// The claim to be a node's one sentence for an instant. `None` if the sentence needs none.
     pub(super) fn rank(&self) -> Option<u8> {
-        self.node.filter(|node| !node.is_client() && !self.is_authored)?;
+        self.node.filter(|node| !node.is_client() && !self.is_authored && !self.is_essential())?;
+        // Only a peer's message or a disk write can complete a quorum.
+        let completes_quorum = self.rule.is_some_and(|rule| rule.mark == Some(Mark::Commit))
+            && match self.trigger {
+                Trigger::Message(message) => !message.from.is_client(),
+                trigger => trigger == Trigger::DiskWrite,
+            };
         match self.kind {
-            Kind::Intervention | Kind::Violation | Kind::Round(_) | Kind::Loss => None,
-            Kind::Election { has_leader: true } => Some(2),
+            Kind::Intervention | Kind::Violation | Kind::Round(_) | Kind::Loss | Kind::Retry => {
+                None
+            }
+            Kind::Election { has_leader: true } => Some(3),
+            _ if completes_quorum => Some(2),
             Kind::Election { has_leader: false } | Kind::UserOperation => Some(1),
             Kind::Consequence | Kind::Rule => Some(0),
+        }
+    }
+
+    /// See [`RuleInfo::is_essential`].
+    pub(super) fn is_essential(&self) -> bool {
+        self.rule.is_some_and(RuleInfo::is_essential)
+    }
+
+    /// True if two applications of one rule are on different sides of a contest.
+    pub(super) fn is_rival_of(&self, other: &Self) -> bool {
+        let sender = |sentence: &Self| match sentence.trigger {
+            Trigger::Message(message) => Some(message.from),
+            _ => sentence.node,
+        };
+        match self.rule.and_then(|rule| rule.stake) {
+            Some(Stake::Candidacy | Stake::Adoption) => self.node != other.node,
+            Some(Stake::Vote) => sender(self) != sender(other),
+            Some(Stake::Reversal) | None => false,
         }
     }
 
@@ -148,23 +182,18 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     if !has_story
         && log.echoes_sentence(event.number)
         && !event.has_marker()
+        && !event.rules.iter().any(|fired| fired.rule.is_essential())
         && !opens_prompt(event)
     {
         return Vec::new();
     }
     let meta = world.setup().protocol.meta();
-    let inherited = log.get(event.number).map_or(Owner::Protocol, |entry| entry.owner);
+    let Some(entry) = log.get(event.number) else { return Vec::new() };
+    let inherited = entry.owner;
     let sentence = |kind, owner, text| Sentence {
-        event: event.number,
-        tick: event.timestamp.tick,
-        last_direction: log.get(event.number).map_or(0, |entry| entry.last_direction),
         node: event.location,
-        text,
-        source: "",
-        owner,
-        kind,
         is_authored: has_story,
-        id: "",
+        ..Sentence::about(entry, kind, owner, text)
     };
     let mut all = Vec::new();
     let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
@@ -182,8 +211,8 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     for fired in rules {
         let (kind, owner) = classify(fired, event, log.named_owner(&fired.text), inherited);
         let kind = if states_command && all.is_empty() { Kind::Intervention } else { kind };
-        let (id, source) = (fired.rule.id, fired.rule.source);
-        all.push(Sentence { id, source, ..sentence(kind, owner, fired.text) });
+        let (id, source, rule) = (fired.rule.id, fired.rule.source, Some(fired.rule));
+        all.push(Sentence { id, source, rule, ..sentence(kind, owner, fired.text) });
     }
     if let EventKind::Received { message, packet, .. } = &event.kind {
         if let Some(operation) = user_operation(packet, world)
@@ -204,6 +233,8 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     }
     if !matches!(event.kind, EventKind::Action(_)) {
         all.extend(request_text(event, world).map(|text| sentence(Kind::Rule, inherited, text)));
+        let retry = retry_text(event, log, world);
+        all.extend(retry.map(|text| sentence(Kind::Retry, inherited, text)));
     }
     if all.is_empty() {
         all.extend(match setback(event, world) {
@@ -316,17 +347,45 @@ fn action_text(action: &Action, event: &Event, world: &World) -> Option<Text> {
     }
 }
 
-/// Describes a client that sends the user's request for the first time, or after a timeout.
-fn request_text(event: &Event, world: &World) -> Option<Text> {
+/// The user's request that a client sends in this event, and its recipients.
+fn sent_request<'a>(event: &Event, world: &'a World) -> Option<(&'a ClientOperation, Group)> {
     let sent = event.sent.first().filter(|sent| sent.message.from.is_client())?;
-    let request = user_operation(&sent.packet, world)?;
-    let (client, operation) = (sent.message.from, request.command.operation);
-    let node = &Group::new(event.sent.iter().map(|sent| sent.message.to));
-    if request.invoked == event.timestamp.tick {
-        return Some(text!("{client} sends {operation} to {node}"));
+    let nodes = Group::new(event.sent.iter().map(|sent| sent.message.to));
+    Some((user_operation(&sent.packet, world)?, nodes))
+}
+
+/// Describes a client that sends the user's request for the first time.
+fn request_text(event: &Event, world: &World) -> Option<Text> {
+    let (request, node) = &sent_request(event, world)?;
+    let (client, operation) = (request.command.id.client, request.command.operation);
+    (request.invoked == event.timestamp.tick).then(|| text!("{client} sends {operation} to {node}"))
+}
+
+/// Explains why a client resends the user's request, unless it simply follows a redirect.
+fn retry_text(event: &Event, log: &EventLog, world: &World) -> Option<Text> {
+    let (request, node) = &sent_request(event, world)?;
+    let (client, operation) = (request.command.id.client, request.command.operation);
+    match &event.kind {
+        _ if request.invoked == event.timestamp.tick => None,
+        EventKind::ClientTimeout => Some(match log.last_server(client, event.number) {
+            Some(previous) if node.len() == 1 => text!(
+                "{client} times out with no result from {previous} and resends {operation} to \
+                 {node}"
+            ),
+            _ => text!("{client} times out and resends {operation} to {node}"),
+        }),
+        EventKind::Received { packet: Packet::Reply(reply), .. } => {
+            let Outcome::Redirect(Some(target)) = reply.outcome else { return None };
+            if event.sent.iter().any(|sent| sent.message.to == target) {
+                return None;
+            }
+            Some(text!(
+                "{client} ignores the redirect to {target}, where its request timed out, and \
+                 tries {node}"
+            ))
+        }
+        _ => None,
     }
-    matches!(event.kind, EventKind::ClientTimeout)
-        .then(|| text!("{client} times out and resends {operation} to {node}"))
 }
 
 /// Describes the loss or the redirection of the user's request, for which there may be no rule.

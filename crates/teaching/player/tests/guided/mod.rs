@@ -1,6 +1,7 @@
 //! Tests of guided playback.
 
 mod causes;
+mod moments;
 mod targets;
 mod transcripts;
 mod viewer;
@@ -13,7 +14,8 @@ use quorate_simulator::{Action, Group, Setup};
 
 use viewer::Viewer;
 
-const FAILOVER: &str = "1.raft.n5.x7.w0~2000.crash.L";
+/// Its elections have no rivals, whose sentences would lag behind their events.
+const FAILOVER: &str = "1.raft.n5.x1124230079.w0~2000.crash.L";
 
 fn visible(viewer: &mut Viewer) -> Vec<String> {
     viewer.narrative.sync(&viewer.timeline);
@@ -28,7 +30,7 @@ fn script(code: &str) -> Viewer {
 
 #[test]
 fn an_action_keeps_the_earlier_sentences_and_replaces_the_future() {
-    let mut viewer = Viewer::open("1.raft.n5.x7.w0");
+    let mut viewer = Viewer::open("1.raft.n5.x1124230079.w0");
     let before = visible(viewer.watch(6.0));
     viewer.timeline.apply_action(Action::Crash(Group::new((0..5).map(NodeId::new))), |_| true);
     let after = visible(viewer.watch(60.0));

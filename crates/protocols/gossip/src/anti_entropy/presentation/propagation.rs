@@ -41,7 +41,9 @@ impl Propagation for History {
             pushes: dissemination == Dissemination::Rumor,
             start: rules::TAKES_UPDATE.info(),
             arrivals: ARRIVALS,
-            stop: rules::LOSES_INTEREST.info(),
+            brings: Rounds::names_same_update,
+            implied: rules::LOSES_INTEREST.info(),
+            resets: &[],
         })
     }
 

@@ -36,7 +36,9 @@ impl Propagation for History {
             pushes: mode.pushes(),
             start: rules::TAKES_UPDATE.info(),
             arrivals: ARRIVALS,
-            stop: rules::LOSES_INTEREST.info(),
+            brings: Rounds::names_same_update,
+            implied: rules::LOSES_INTEREST.info(),
+            resets: &[],
         })
     }
 

@@ -3,8 +3,8 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Cluster, Key, NodeId, Observation, PropertyReport, Ratio, SharedVec, SortedMap, StableHash,
-    Status, Tick, Unhashed, phrase, text,
+    Cluster, Key, NodeId, Observation, Parameters, PropertyReport, Ratio, Rounds, SharedVec,
+    SortedMap, StableHash, Status, Tick, Unhashed, phrase, text,
 };
 
 use crate::scuttlebutt::checks::properties::{
@@ -12,6 +12,7 @@ use crate::scuttlebutt::checks::properties::{
     ONLY_OWNER_WRITES, RATES_ARE_CONSERVED,
 };
 use crate::scuttlebutt::node::RateTransfers;
+use crate::scuttlebutt::presentation::rounds::rounds;
 use crate::scuttlebutt::settings::{MAX_TRACKED_ENTRIES, Settings};
 use crate::scuttlebutt::{
     Entry, HeartbeatState, Message, Replica, ReplicaVersion, Scuttlebutt, Version,
@@ -91,6 +92,10 @@ impl Participant {
 }
 
 impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
+    fn rounds(&self, parameters: &Parameters) -> Option<Rounds> {
+        Some(rounds(parameters))
+    }
+
     fn observe(
         &mut self,
         observation: &Observation<'_, Scuttlebutt>,

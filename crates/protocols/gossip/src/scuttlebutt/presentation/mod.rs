@@ -2,5 +2,6 @@
 
 mod diagram_exchange;
 pub mod diagrams;
+pub(crate) mod rounds;
 pub(crate) mod rules;
 pub(crate) mod view;

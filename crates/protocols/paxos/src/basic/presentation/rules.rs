@@ -1,22 +1,22 @@
 //! The event log message and citation for each protocol rule.
 
 quorate_core::rules! {
-    PREPARES(node, number) from "Paxos Made Simple §2.2, phase 1 (a)" =
+    PREPARES(node, number) from "Paxos Made Simple §2.2, phase 1 (a)" is candidacy =
         "{node} starts proposal {number} by sending Prepare (phase 1)";
-    PROMISES(node, number) from "Paxos Made Simple §2.2, phase 1 (b)" =
+    PROMISES(node, number) from "Paxos Made Simple §2.2, phase 1 (b)" is vote =
         "{node} promises to reject proposals below {number}, and reports no value";
-    REPORTS(node, number, accepted, value) from "Paxos Made Simple §2.2, phase 1 (b)" =
+    REPORTS(node, number, accepted, value) from "Paxos Made Simple §2.2, phase 1 (b)" is vote =
         "{node} promises {number} and reports value {value}, accepted in proposal {accepted}";
     REFUSES_PREPARE(node, number, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} rejects Prepare {number} because it has already promised {promised}";
     LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election is minor =
         "{node} has a quorum of {count} for {number} and starts phase 2";
-    ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" =
+    ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" is adoption =
         "{node} must use value {value} in {number}: the highest reported proposal ({accepted}) \
          has it";
     IS_FREE(node, number, value) from "Paxos Made Simple §2.2, P2c" =
         "No promise reports a value, so {node} proposes {value} in {number}";
-    ACCEPTS(node, number, value) from "Paxos Made Simple §2.2, phase 2 (b)" =
+    ACCEPTS(node, number, value) from "Paxos Made Simple §2.2, phase 2 (b)" is vote =
         "{node} accepts proposal {number} with value {value}";
     REFUSES_ACCEPT(node, number, promised) from "Paxos Made Simple §2.2, P1a" =
         "{node} rejects Accept {number} because it has promised {promised}";

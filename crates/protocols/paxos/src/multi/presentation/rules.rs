@@ -4,9 +4,9 @@ quorate_core::rules! {
     STARTS(node, count) from "Paxos Made Moderately Complex §4.3" is minor =
         "{node} starts and restores its durable state ({count} chosen slot)"
         | "{node} starts and restores its durable state ({count} chosen slots)";
-    PREPARES(node, ballot, slot) from "Paxos Made Simple §3, phase 1 (a)" =
+    PREPARES(node, ballot, slot) from "Paxos Made Simple §3, phase 1 (a)" is candidacy =
         "{node} runs for leader with ballot {ballot}, preparing all slots from {slot} on";
-    PROMISES(node, ballot, slot, count) from "Paxos Made Simple §3, phase 1 (b)" =
+    PROMISES(node, ballot, slot, count) from "Paxos Made Simple §3, phase 1 (b)" is vote =
         "{node} promises ballot {ballot} and reports {count} accepted proposal from slot {slot} \
          onward"
         | "{node} promises ballot {ballot} and reports {count} accepted proposals from slot {slot} \
@@ -19,7 +19,7 @@ quorate_core::rules! {
         "{node} delays its campaign until the lease it granted expires";
     LEADS(node, ballot, count) from "Paxos Made Simple §3" marks Election =
         "{node} has promises from a quorum of {count} and becomes leader for ballot {ballot}";
-    ADOPTS(node, slot, decree, ballot) from "Paxos Made Simple §2.2, P2c; §3" =
+    ADOPTS(node, slot, decree, ballot) from "Paxos Made Simple §2.2, P2c; §3" is adoption =
         "{node} re-proposes {decree} in slot {slot} because it may have been chosen in ballot \
          {ballot}";
     FILLS_GAP(node, slot) from "Paxos Made Simple §3" =
@@ -27,9 +27,10 @@ quorate_core::rules! {
          it";
     PROPOSES(node, decree, slot) from "Paxos Made Simple §3, phase 2 (a)" =
         "{node} proposes {decree} in slot {slot}";
-    ACCEPTS(node, slot, ballot) from "Paxos Made Simple §2.2, phase 2 (b)" =
+    ACCEPTS(node, slot, ballot) from "Paxos Made Simple §2.2, phase 2 (b)" is vote =
         "{node} accepts the proposal for slot {slot} in ballot {ballot}";
-    ACCEPTS_SEVERAL(node, first, last, ballot) from "Paxos Made Simple §2.2, phase 2 (b)" =
+    ACCEPTS_SEVERAL(node, first, last, ballot)
+        from "Paxos Made Simple §2.2, phase 2 (b)" is vote =
         "{node} accepts the proposals for slots {first} to {last} in ballot {ballot}";
     REFUSES_LEADER(node, leader, promised) from "Paxos Made Simple §2.2, P1a" =
         "{node} rejects the message from {leader} because it has promised ballot {promised}";
@@ -47,9 +48,9 @@ quorate_core::rules! {
     TELLS_MEMBERS(node) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} times out but is not a member, so it broadcasts the chosen commands instead of \
          campaigning";
-    ASKS_FOR_PRE_VOTES(node) from "Ongaro, Consensus, 2014, §9.6" =
+    ASKS_FOR_PRE_VOTES(node) from "Ongaro, Consensus, 2014, §9.6" is candidacy =
         "{node} times out and starts a pre-vote";
-    GRANTS_PRE_VOTE(node, candidate) from "Ongaro, Consensus, 2014, §9.6" =
+    GRANTS_PRE_VOTE(node, candidate) from "Ongaro, Consensus, 2014, §9.6" is vote =
         "{node} has no active leader and grants {candidate} a pre-vote";
     DENIES_PRE_VOTE(node, candidate, leader) from "Ongaro, Consensus, 2014, §9.6" =
         "{node} denies {candidate} a pre-vote because leader {leader} is active";

@@ -1,0 +1,157 @@
+//! The narration includes the moment that explains a run, and says at once when it is stuck.
+
+use std::collections::BTreeSet;
+
+use quorate_catalog::PROTOCOLS;
+use quorate_core::Language;
+use quorate_core::status::ProtocolStatus;
+use quorate_lesson::RunSide;
+use quorate_player::{ClusterOutcome, OutcomeKind, Player, Session, draft_steps};
+use quorate_scenario::decode;
+
+use super::viewer::Viewer;
+
+fn assert_in_order(link: &str, parts: &[&str]) -> String {
+    let transcript = Viewer::open(link).watch(200.0).transcript();
+    let mut rest = transcript.as_str();
+    for part in parts {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{transcript}")).1;
+    }
+    transcript
+}
+
+fn player(link: &str) -> Player {
+    Player::open(decode(link, PROTOCOLS).expect(link).scenario, Session::open)
+}
+
+#[test]
+fn a_truncation_a_collision_and_an_adoption_get_their_sentences() {
+    assert_in_order(
+        "1.raft.n5.c2.x1124230079.w0~800.X.L.S5~947011u.cut.AD-BCE~1285.X.L.S6~2100907u.heal",
+        &["All links are restored", "truncates the conflicting entries"],
+    );
+    assert_in_order(
+        "1.fast-paxos.n5.c2.x1284686084.w0~400.X.L.S5~400.Y.L.S6",
+        &["detects a collision", "in round 2", "is chosen"],
+    );
+    assert_in_order(
+        "1.basic-paxos.n3.c2.x3737481185.w0~400.ask.X.A.S5~460.ask.Y.C.S6",
+        &["C must use value 5"],
+    );
+    // The promise that elects the leader also makes it adopt the value.
+    assert_in_order(
+        "multi-paxos n3 w0 d10-10 ~ 10 fire A election ~ 200 X A S5 ~ 225 crash A",
+        &["A crashes", "becomes leader", "re-proposes SET x 5"],
+    );
+}
+
+#[test]
+fn the_winner_of_a_contest_is_narrated_from_its_candidacy() {
+    assert_in_order(
+        "1.multi-paxos.n5.c2.x1556649472.w0~800.X.L.S5~941350u.crash.E",
+        &["E crashes", "C runs for leader with ballot 8", "promises ballot 8", "for ballot 8"],
+    );
+    for seed in 0..12 {
+        for (id, candidacy) in [("raft", "times out"), ("multi-paxos", "runs for leader")] {
+            let mut viewer = Viewer::open(&format!("1.{id}.x{seed}.w0"));
+            let transcript = viewer.watch(100.0).transcript();
+            let winner = viewer.timeline.world().leader().expect("a leader");
+            assert!(transcript.contains(&format!("{winner} {candidacy}")), "{transcript}");
+        }
+    }
+}
+
+#[test]
+fn an_acceptors_promises_appear_in_their_order() {
+    assert_in_order(
+        "1.basic-paxos.n3.c2.x360854007.w0~400.ask.X.A.S5~400.ask.Y.C.S6",
+        &["B promises to reject proposals below 1.0", "B promises to reject proposals below 1.2"],
+    );
+}
+
+#[test]
+fn the_rounds_of_scuttlebutt_count_the_nodes_that_have_the_write() {
+    let mut viewer = Viewer::open("1.scuttlebutt.n8.x7.w0~1000.X.A.S5~3000.X.A.S6");
+    let mut counts = BTreeSet::new();
+    while viewer.now_ms < 50_000.0 {
+        viewer.frame(&|| true);
+        let world = viewer.timeline.world();
+        let line = viewer.narrative.lines(&viewer.timeline).pop();
+        let line = line.map(|it| it.render(Language::English)).filter(|it| it.starts_with("Round"));
+        if let (Some(line), Some(ProtocolStatus::Dissemination(status))) =
+            (line, world.status(&world.running_nodes()))
+        {
+            assert!(line.contains(&format!("[{} of 8", status.holders)), "{line}");
+            counts.insert(status.holders);
+        }
+    }
+    assert!(counts.len() > 4 && counts.contains(&8), "{counts:?}");
+}
+
+#[test]
+fn a_lost_response_to_a_heartbeat_causes_no_timeout() {
+    for meta in PROTOCOLS.iter().map(|protocol| protocol.meta()) {
+        let is_response = |id| meta.heartbeats.iter().any(|it| it.response == id);
+        for kind in meta.message_kinds.iter().filter(|kind| is_response(kind.id)) {
+            let false_cause = format!("'s {} does not reach", kind.label.as_str(Language::English));
+            for seed in 0..6 {
+                let link = format!("1.{}.n5.x{seed}.w0~{}.crash.L", meta.id, 900 + 10 * seed);
+                let scenario = decode(&link, PROTOCOLS).expect(&link).scenario;
+                for step in draft_steps(&scenario, Language::English) {
+                    assert!(!step.text.contains(&false_cause), "{link}: {}", &*step.text);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn one_retry_is_explained_and_the_others_are_counted() {
+    let transcript = assert_in_order(
+        "1.nwr.n5.c2.x2833796528.w0~973656u.crash.A~1003754u.crash.B~1632794u.X.L.S6",
+        &["X times out with no result from"],
+    );
+    for part in ["X times out", "to the replicas", "gives up"] {
+        assert_eq!(transcript.matches(part).count(), 1, "{transcript}");
+    }
+    let transcript = assert_in_order(
+        "1.raft.n5.c2.x522001977.w0~235453u.crash.E~238217u_1.cut.AB-CDE~240318u.X.L.S6\
+         ~998179u.heal",
+        &["X ignores the redirect to", "succeeded"],
+    );
+    assert_eq!(transcript.matches("X ignores").count(), 1, "{transcript}");
+}
+
+#[test]
+fn every_protocol_says_that_it_is_stuck_as_soon_as_it_is() {
+    let mut links = vec![
+        "1.raft.n3.c1.x1.w0~10.fire.A.election~200.crash.BC~250.X.A.S5".to_owned(),
+        "1.two-phase-commit.n4.x7.w0~10.crash.A~20.X.L.S5".to_owned(),
+    ];
+    let outage = |id| format!("1.{id}.n3.x7.w0~10.crash.ABC~50.start.ABC");
+    links.extend(PROTOCOLS.iter().map(|protocol| outage(protocol.meta().id)));
+    for link in links {
+        let (mut player, mut warnings) = (player(&link), 0);
+        for _ in 0..100 {
+            player.advance_guided(400.0, &|| true);
+            let truth =
+                ClusterOutcome::new(player.session(RunSide::First).world(), Language::English);
+            let (warning, outcome) =
+                (player.warning(RunSide::First), player.outcome(RunSide::First));
+            if outcome.is_none() {
+                assert_eq!(warning.is_some(), truth.kind == OutcomeKind::Stuck, "{link}");
+            }
+            assert!(warning.is_none() || outcome.is_none(), "{link}");
+            warnings += usize::from(warning.is_some());
+        }
+        assert!(warnings > 0, "{link}");
+    }
+}
+
+#[test]
+fn message_loss_gets_a_warning_except_in_an_exercise() {
+    let player = player("1.raft.n5.c2.x99173.w0~800.X.L.S5~1000.net.loss.100~1001.end");
+    let warning = player.warning(RunSide::First).expect("a warning");
+    assert!(warning.reason.contains("loses messages"), "{warning:?}");
+    assert_eq!(player.with_exercise(0).warning(RunSide::First), None);
+}
