@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::editor::wait_for_initial_code;
-use crate::exercises::{set_field, url_fragment_in_field};
+use crate::exercises::{paste_submissions, set_field, url_fragment_in_field};
 use crate::page::{Page, PageBuilder};
 use crate::progress::drop_file;
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
@@ -539,12 +539,11 @@ fn markdown_is_opt_in_and_has_no_active_content() {
 #[test]
 fn standalone_exercise_opens_in_the_gradebook() {
     let page = open("#/gallery/class");
-    page.find("heading", "Grade submissions");
-    set_field(&page, "Original exercise link", "exercise/two-leaders");
+    page.find("heading", "Gradebook");
     let link = "1.raft.n5.c1.x1.w0~100.fire.B.election~350.cut.B-ACDE~0.by.Bo_20Birch~900.end";
-    set_field(&page, "Submission links", link);
-    page.find("heading", "1 of 1 solved");
-    page.find("button", "Open in the gradebook").click();
+    paste_submissions(&page, link);
+    set_field(&page, "Original exercise link", "exercise/two-leaders");
+    page.find("button", "Grade this exercise").click();
     page.find("heading", "1 of 1 graded");
     add_course_files(&page, &["roster.csv"]);
     page.find("heading", "1 of 3 graded");

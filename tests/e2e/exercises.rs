@@ -29,6 +29,42 @@ pub(crate) fn set_field(page: &Page, label: &str, value: &str) {
     page.evaluate_with(script, vec![json!(label), json!(value)]);
 }
 
+pub(crate) fn paste_submissions(page: &Page, text: &str) {
+    set_field(page, "Paste submission links", text);
+    page.find("button", "Add pasted text").click();
+}
+
+#[test]
+fn mixed_exercises_are_graded_by_link_and_leave_the_assignment_alone() {
+    let store = r#"localStorage['quorate-gradebook-assignment'] =
+        'version = 1\nid = "hw"\ntitle = "Homework"\n[[item]]\nlesson = "raft/election"'"#;
+    let builder = PageBuilder::new("#/gallery/class").with_script(store);
+    let page = builder.with_script(CAPTURE_DOWNLOADS).open();
+    page.find("heading", "Gradebook");
+    for (exercise, name) in [("two-leaders", "Ada"), ("duel", "Bo")] {
+        let signature = format!("0.exercise.{exercise}~0.by.{name}");
+        paste_submissions(&page, &format!("{BASE_LINK}~350.cut.B-ACDE~{signature}~900.end"));
+    }
+    page.find("heading", "1 of 2 solved");
+    page.find("button", "Export CSV").click();
+    page.wait_until("the file", "return files[0]?.text?.includes('Bo')");
+    let csv = page.evaluate("return files[0].text.replaceAll('\"', '').trim()");
+    let columns = "Line,Name,Exercise,Result,Reason,Actions,Solved at (ms),Right answers,\
+        Questions,Same run as line,Signed,Link,Exercise score,Possible copy of line";
+    assert_eq!(csv.as_str().and_then(|it| it.lines().next()), Some(columns));
+
+    page.find("button", "Reopen: Homework").click();
+    page.find("link", "Grade something else");
+    assert!(!page.has("button", "Clear all"), "the links should not join the assignment");
+    page.find("link", "Grade something else").click();
+    page.find("heading", "1 of 2 solved");
+    set_field(&page, "Original exercise link", "exercise/two-leaders");
+    page.find("button", "Grade this exercise").click();
+    page.find("button", "By link").click();
+    page.wait_for_text("The link belongs to another exercise.");
+    page.find("button", "Reopen: Homework");
+}
+
 #[test]
 fn custom_exercise_is_solved_on_phone_and_graded() {
     let lecturer = PageBuilder::new(&run_fragment(&format!("{BASE_LINK}~300.end"))).open();
@@ -62,12 +98,15 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
     drop(student);
 
     lecturer.evaluate("location.hash = '#/gallery/class'");
-    lecturer.find("heading", "Grade submissions");
+    lecturer.find("heading", "Gradebook");
     set_field(&lecturer, "Original exercise link", &exercise);
+    lecturer.find("button", "Grade this exercise").click();
+    lecturer.find("link", "Grade something else");
     let tampered = solution.replace("goal.2", "goal.1");
     let mut links = vec![solution.as_str(); 37];
     links.extend([&tampered, &exercise, &solution[..30]]);
-    set_field(&lecturer, "Submission links", &links.join("\n"));
+    paste_submissions(&lecturer, &links.join("\n"));
+    lecturer.find("button", "By link").click();
     lecturer.find("heading", "37 of 40 solved");
     let table = lecturer.select("table").text();
     for expected in ["Ada King", "were changed", "the count never exceeded 1", "Invalid link"] {

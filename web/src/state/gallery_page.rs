@@ -35,7 +35,7 @@ pub(crate) enum GalleryPage<'a> {
     Faq,
     /// The page of the incident with this ID.
     Incident(&'a str),
-    /// The grading page.
+    /// The gradebook with no assignment open, in which it grades standalone exercises.
     Grading,
     /// The protocol families, with the lessons of the protocol that has this ID.
     Lessons(&'a str),

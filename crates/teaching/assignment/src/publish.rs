@@ -26,7 +26,7 @@ pub struct PublishedAssignment {
     with_key: StudentCopy,
     summaries: Vec<Option<VariantSummary>>,
     /// The exercise, if students submit links to a standalone exercise.
-    pub(crate) standalone: Option<Material>,
+    pub standalone: Option<Material>,
 }
 
 impl PublishedAssignment {

@@ -22,7 +22,7 @@ use yew::{Html, Properties, component, html, use_effect_with};
 use crate::platform::deferred::AssignmentPart;
 use crate::platform::needs::{Needs, use_needs};
 use crate::simulator::exercise::LIBRARY;
-use crate::state::{AssignmentPage, GalleryPage, Route, use_app};
+use crate::state::{AssignmentPage, Route, use_app};
 use crate::widgets::{SectionTabs, embedded_storage_warning, loading};
 
 const CATALOG: Catalog = Catalog {
@@ -63,14 +63,13 @@ fn Part(&PartProps { part }: &PartProps) -> Html {
 #[component]
 fn Page() -> Html {
     let app = use_app();
-    let page = AssignmentPage::from_route(&app.route);
-    use_effect_with(page, |_| gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0));
-    if GalleryPage::from_route(&app.route) == Some(GalleryPage::Grading) {
-        return html! { <main class="gallery"><SectionTabs /><gradebook::LinksPage /></main> };
-    }
-    let (Some(page), Route::Assignment(_, query)) = (page, app.route.clone()) else {
-        return Html::default();
+    let (page, query) = match app.route.clone() {
+        Route::Assignment(_, query) => (AssignmentPage::from_route(&app.route), query),
+        // The only other route to this component is `GalleryPage::Grading`.
+        _ => (Some(AssignmentPage::Gradebook), String::new()),
     };
+    use_effect_with(page, |_| gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0));
+    let Some(page) = page else { return Html::default() };
     let content = match page {
         AssignmentPage::Start => html! { <start::StartPage /> },
         AssignmentPage::Submission => html! { <start::SubmissionPage {query} /> },

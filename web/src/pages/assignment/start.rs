@@ -13,7 +13,7 @@ use super::documents::{self, use_documents};
 use super::student::saved_assignments;
 use super::view::{alert, button, page_head, use_title};
 use crate::navigation::navigate_with_document;
-use crate::state::{AssignmentPage, GalleryPage, use_app};
+use crate::state::{AssignmentPage, use_app};
 use crate::widgets::{FileButton, SubmitButton, TextBox};
 
 /// The landing page. It opens assignment links and files, lists the assignments in progress, and
@@ -92,11 +92,6 @@ fn teacher_links(language: Language) -> Html {
             AssignmentPage::Gradebook.fragment(),
             phrase!("Gradebook"),
             phrase!("Grade the submissions for an assignment and export the scores."),
-        ),
-        (
-            GalleryPage::Grading.fragment(),
-            phrase!("Grade submissions"),
-            phrase!("Grade the submissions for a standalone exercise or quiz."),
         ),
     ];
     let links = pages.map(|(href, name, help)| {

@@ -92,6 +92,12 @@ impl FileContent {
         }
     }
 
+    /// True if the content has a link to a run, which is how a standalone exercise is submitted.
+    #[must_use]
+    pub fn has_scenario_link(&self) -> bool {
+        crate::table::scenario_links(&self.text()).next().is_some()
+    }
+
     /// Returns the content as text, with one line for each worksheet row.
     #[must_use]
     pub fn text(&self) -> String {

@@ -137,8 +137,7 @@ fn steps(draft: &Rc<Assignment>, published: &Rc<PublishedAssignment>, language: 
                 </p>
                 <div class="buttons">
                     <a class="button" href={AssignmentPage::Gradebook.fragment()}
-                        onclick={move |_| gradebook::assignment_slot().set((
-                            *assignment_to_grade).clone())}>
+                        onclick={move |_| gradebook::open((*assignment_to_grade).clone())}>
                         { tr!(language, "Open the gradebook") }
                     </a>
                 </div>

@@ -12,8 +12,7 @@ use yew::{
     use_state_eq,
 };
 
-use super::assignment_slot;
-use super::book;
+use super::{book, selection};
 use crate::navigation::take_pending_document;
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
 use crate::pages::assignment::view::{button, icon_button, warning};
@@ -37,26 +36,30 @@ fn assignment_storage_key(assignment: &Assignment) -> String {
     storage_key(if assignment.id.trim().is_empty() { &assignment.title } else { &assignment.id })
 }
 
-pub(super) fn slot(assignment: &Assignment) -> StorageSlot<Sources> {
-    StorageSlot::new(format!("quorate-submissions-v1:{}", assignment_storage_key(assignment)))
+/// Returns the storage slot for an assignment's inputs, or for those added while none is open.
+pub(super) fn slot(assignment: Option<&Assignment>) -> StorageSlot<Sources> {
+    let key = assignment.map_or_else(|| "waiting".to_owned(), assignment_storage_key);
+    StorageSlot::new(format!("quorate-submissions-v1:{key}"))
 }
 
-/// Returns the storage slot for inputs that are added before the teacher has chosen an assignment.
-fn unassigned_slot() -> StorageSlot<Sources> {
-    StorageSlot::new("quorate-submissions-v1:waiting")
+/// Moves the inputs that were added while no assignment was open.
+pub(super) fn adopt_unassigned(assignment: &Assignment) {
+    let sources = slot(None).get().map(Rc::unwrap_or_clone).unwrap_or_default();
+    slot(None).remove();
+    add_to(Some(assignment), sources);
 }
 
-/// Adds inputs to the current assignment. Inputs that were added before an assignment was chosen
-/// are moved to it as well.
-pub(super) fn add(new: Sources) {
-    let unassigned_sources = unassigned_slot().get().map(Rc::unwrap_or_clone).unwrap_or_default();
-    if new.is_empty() && unassigned_sources.is_empty() {
+fn add(new: Sources) {
+    add_to(selection::current().as_deref(), new);
+}
+
+fn add_to(assignment: Option<&Assignment>, new: Sources) {
+    if new.is_empty() {
         return;
     }
-    unassigned_slot().remove();
-    let slot = assignment_slot().get().map_or_else(unassigned_slot, |it| slot(&it));
+    let slot = slot(assignment);
     let mut all = slot.get().map(Rc::unwrap_or_clone).unwrap_or_default();
-    for source in unassigned_sources.into_iter().chain(new) {
+    for source in new {
         if !all.contains(&source) {
             all.push(source);
         }
@@ -90,7 +93,7 @@ pub(super) fn use_importer() -> Importer {
         spawn_local(async move { set_errors.set(add_scores(file, language).await) });
     });
     use_file_drop(import.clone());
-    use_effect_with(assignment_slot().get().is_some(), |_| {
+    use_effect_with((), |()| {
         add(Vec::from_iter(
             take_pending_document().map(|it| (String::new(), FileContent::Text(it), false)),
         ));
@@ -167,7 +170,7 @@ async fn add_scores(file: File, language: Language) -> Vec<String> {
 /// Selects the assignment to grade. If the definition was imported along with other files, it may
 /// have come from a student, so it must not replace the current assignment's answer key.
 fn open_assignment(new: Assignment, is_batch: bool, language: Language) -> Result<(), String> {
-    let current = assignment_slot().get();
+    let current = selection::assignment_slot().get();
     if is_batch
         && current.is_some_and(|it| {
             assignment_storage_key(&it) == assignment_storage_key(&new) && *it != new
@@ -180,7 +183,7 @@ fn open_assignment(new: Assignment, is_batch: bool, language: Language) -> Resul
         )
         .to_owned());
     }
-    assignment_slot().set(new);
+    selection::open(new);
     Ok(())
 }
 
@@ -199,7 +202,7 @@ pub(super) fn submissions_card(
     importer: &Importer,
     language: Language,
 ) -> Html {
-    let slot = assignment.map_or_else(unassigned_slot, slot);
+    let slot = slot(assignment);
     let sources = slot.get().unwrap_or_default();
     let field = importer.paste_field.clone();
     let add_pasted = move || {

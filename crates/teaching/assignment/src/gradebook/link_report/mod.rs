@@ -213,7 +213,6 @@ impl LinkReport {
             row.actions = Some(judgment.actions.len());
             row.best_action_count = exercise.authored_goal.best_action_count;
             row.solved_at = judgment.solved_at();
-            row.world = Some(judgment.world);
         }
         Ok(())
     }

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use quorate_core::{Phrase, Tick, phrase};
 use quorate_scenario::Scenario;
-use quorate_simulator::World;
 
 /// The result for one submission.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -66,8 +65,6 @@ pub struct LinkResult {
     pub copy_of: Option<usize>,
     /// The submitted scenario, if the link is valid.
     pub scenario: Option<Scenario>,
-    /// The simulation state at the end of the replay.
-    pub world: Option<World>,
     /// The cells of the input row.
     pub cells: Rc<[String]>,
 }

@@ -1,0 +1,150 @@
+//! Chooses what the gradebook grades: an assignment definition, or a standalone exercise.
+
+use std::rc::Rc;
+
+use quorate_assignment::Assignment;
+use quorate_catalog::BuiltinExercise;
+use quorate_core::{Language, phrase, tr};
+use quorate_scenario::decode;
+use yew::platform::spawn_local;
+use yew::{Html, component, html, use_state_eq};
+
+use super::inputs::{Importer, adopt_unassigned};
+use crate::pages::assignment::composer::draft;
+use crate::pages::assignment::publishing::source_needs;
+use crate::pages::assignment::store::StorageSlot;
+use crate::pages::assignment::view::{alert, button, points_label, warning};
+use crate::platform::browser;
+use crate::simulator::exercise::LIBRARY;
+use crate::state::{AssignmentPage, GalleryPage, Route, use_app};
+use crate::widgets::{SubmitButton, TextBox};
+
+/// Returns the storage slot for the assignment that is being graded. This slot is separate from the
+/// composer's draft, so that the teacher can prepare the next assignment in the meantime.
+pub(super) fn assignment_slot() -> StorageSlot<Assignment> {
+    StorageSlot::new("quorate-gradebook-assignment")
+}
+
+/// Keeps the assignment that was replaced last, so that checking an exercise loses no answer key.
+fn previous_slot() -> StorageSlot<Assignment> {
+    StorageSlot::new("quorate-gradebook-assignment-previous")
+}
+
+/// Returns the open assignment. [`GalleryPage::Grading`] is the gradebook without one.
+pub(super) fn current() -> Option<Rc<Assignment>> {
+    if is_closed() { None } else { assignment_slot().get() }
+}
+
+fn is_closed() -> bool {
+    GalleryPage::from_route(&Route::parse(&browser::fragment(), "")) == Some(GalleryPage::Grading)
+}
+
+/// Opens an assignment, and gives it the submissions that were added while none was open.
+pub(in crate::pages::assignment) fn open(assignment: Assignment) {
+    if current().is_none() {
+        adopt_unassigned(&assignment);
+    }
+    reopen(assignment);
+}
+
+fn reopen(assignment: Assignment) {
+    if let Some(old) = assignment_slot().get().filter(|old| old.id != assignment.id) {
+        previous_slot().set(Rc::unwrap_or_clone(old));
+    }
+    assignment_slot().set(assignment);
+    if is_closed() {
+        browser::set_fragment(&AssignmentPage::Gradebook.fragment());
+    }
+}
+
+pub(super) fn card(current: Option<&Assignment>, importer: &Importer, language: Language) -> Html {
+    let draft = draft::slot().get().filter(|it| !it.items.is_empty() && Some(&**it) != current);
+    let draft_differs = draft.as_ref().zip(current).is_some_and(|(draft, it)| draft.id == it.id);
+    let stored = [
+        (phrase!("Reopen: "), assignment_slot().get(), reopen as fn(Assignment)),
+        (phrase!("Reopen: "), previous_slot().get(), reopen),
+        (phrase!("Open from backup: "), assignment_slot().restored().get(), open),
+        (phrase!("Use the draft: "), draft, open),
+    ];
+    let stored = stored.into_iter().filter_map(|(prefix, assignment, choose)| {
+        let assignment = assignment.filter(|it| Some(&**it) != current)?;
+        let label = format!("{}{}", prefix.as_str(language), assignment.title);
+        Some(button("", &label, move || choose((*assignment).clone())))
+    });
+    html! {
+        <section class="sheet surface">
+            <h3>{ tr!(language, "Assignment") }</h3>
+            if let Some(current) = current {
+                <p>
+                    <b>{ &current.title }</b>{ " · " }
+                    { points_label(current.items.iter().map(|item| item.points).sum(), language) }
+                </p>
+            } else {
+                <p class="faint">
+                    { tr!(
+                        language,
+                        "Open the assignment definition, which contains the answer key. Links to \
+                         standalone exercises are graded without one.",
+                    ) }
+                </p>
+            }
+            if draft_differs {
+                { warning(tr!(language, "Your draft differs from the version being graded.")) }
+            }
+            <div class="buttons">
+                { importer.open_definition_button(language) }
+                { for stored }
+                if current.is_some() {
+                    <a class="button is-quiet" href={GalleryPage::Grading.fragment()}>
+                        { tr!(language, "Grade something else") }
+                    </a>
+                }
+            </div>
+            if current.is_none() {
+                <ExerciseForm />
+            }
+        </section>
+    }
+}
+
+/// Opens a standalone exercise as an assignment with one item.
+#[component]
+fn ExerciseForm() -> Html {
+    let language = use_app().language();
+    let (link, error) = (use_state_eq(String::new), use_state_eq(|| None));
+    let (text, set_error) = (link.trim().to_owned(), error.setter());
+    let onsubmit = move |()| {
+        let (text, set_error) = (text.clone(), set_error.clone());
+        spawn_local(async move {
+            source_needs(&text).load().await;
+            set_error.set(standalone(&text, language).map(open).err());
+        });
+    };
+    html! {
+        <form class="field-stack">
+            <TextBox label={tr!(language, "Original exercise link (optional)")} limit={usize::MAX}
+                value={(*link).clone()} oninput={link.setter().to_callback()} />
+            { alert((*error).clone()) }
+            if !link.trim().is_empty() {
+                <SubmitButton class="button is-primary" {onsubmit}>
+                    { tr!(language, "Grade this exercise") }
+                </SubmitButton>
+            }
+        </form>
+    }
+}
+
+/// Reads an exercise from its link or its built-in name.
+fn standalone(text: &str, language: Language) -> Result<Assignment, String> {
+    let exercise = if let Some(builtin) = BuiltinExercise::from_name(text) {
+        LIBRARY.builtin(builtin.id, language)
+    } else {
+        let decoded = decode(text, LIBRARY.protocols).map_err(|error| error.render(language))?;
+        LIBRARY.resolve_assignment(&decoded.scenario, language)
+    };
+    let exercise = exercise.map_err(|error| error.render(language))?;
+    if !exercise.has_task() {
+        return Err(tr!(language, "The exercise link contains no goal or question.").to_owned());
+    }
+    Ok(Assignment::standalone(&exercise))
+}
