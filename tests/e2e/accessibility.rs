@@ -30,6 +30,8 @@ fn overview_pages_are_accessible() {
     for (fragment, css) in [
         ("#/gallery", ".path"),
         ("#/learn", ".course-page"),
+        ("#/gallery/exercises", ".exercise-list"),
+        ("#/gallery/compare", ".is-pairs"),
         ("#/gallery/concepts/cap", "main.gallery a"),
         ("#/assignment", ".course-assignments"),
     ] {

@@ -105,7 +105,7 @@ fn sandboxed_iframe_runs_without_worker() {
             .includes('Running on the main thread')",
     );
     page.wait_until("rows", "return document.querySelector('.experiment td') !== null");
-    page.evaluate("document.querySelector('.experiment .buttons button').click()");
+    page.evaluate("document.querySelector('.experiment > header button').click()");
 }
 
 mod smoke {

@@ -71,7 +71,7 @@ fn progress_from_earlier_releases_is_preserved() {
     });
     let store = format!("Object.assign(localStorage, {storage})");
     let page = PageBuilder::new("#/gallery/exercises").with_script(&store).open();
-    let solved = "return [...document.querySelectorAll('.exercise-list li:has(.is-met) a')]
+    let solved = "return [...document.querySelectorAll('.exercise-list li.is-past a')]
         .map((link) => link.hash.split('/').pop()).join() === 'two-leaders,raft-logs'";
     page.wait_until("the solved exercises", solved);
     page.evaluate("location.hash = '#/gallery'");
@@ -150,7 +150,7 @@ fn stored_preferences_progress_and_code_are_preserved() {
     page.wait_until("the finished lesson", "return /\\b1 of \\d+/.test(document.body.innerText)");
     assert_eq!(page.evaluate("return document.documentElement.dataset.theme"), "dark");
     go_to(&page, "#/gallery/exercises");
-    page.select(".exercise-list li:has(.is-met) a[href$=two-leaders]");
+    page.select(".exercise-list li.is-past a[href$=two-leaders]");
     go_to(&page, "#/editor");
     assert_shows(&page, "the latest draft and its run", &["fn learn(request)", "D crashes"]);
     go_to(&page, "#/editor/draft/1");

@@ -23,7 +23,7 @@ fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
         "gallery/incidents" => (LISTS.into(), ".incidents a", ".incident-chart svg"),
         "gallery/exercises" => (LISTS.into(), ".exercise-list li a", ".task h2"),
         "gallery/lectures" => (LISTS.into(), ".course-page > header .button", ".is-omitted"),
-        "gallery/compare" => (format!("{LISTS} diagrams previews"), ".card", ".is-comparison"),
+        "gallery/compare" => (LISTS.into(), ".is-pairs a", ".is-comparison"),
         "gallery/rules" => (catalog, ".accordion summary", "[open] .rule-list button"),
         "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
             (rest, TEXT, ".course-page, .family-group")

@@ -25,9 +25,7 @@ use crate::pages::assignment;
 use crate::pages::course::{ChapterLinks, CourseNavigation, CoursePage};
 use crate::pages::editor::{Editor, SourcePanel};
 use crate::pages::experiments::Experiments;
-use crate::pages::gallery::{
-    BugList, ComparisonList, Gallery, IncidentPage, ReferencePage, SearchPage,
-};
+use crate::pages::gallery::{BugList, Gallery, IncidentPage, ReferencePage, SearchPage};
 use crate::pages::home::HomePage;
 use crate::pages::simulator::figure::Figure;
 use crate::platform::deferred::{
@@ -166,7 +164,6 @@ components! {
         Part::Help => html! { <Help /> },
     }
     Previews {
-        Part::ComparisonList => html! { <ComparisonList /> },
         Part::IncidentPage(id) => html! { <IncidentPage {id} /> },
     }
     Editor {

@@ -224,8 +224,6 @@ pub(crate) enum DeferredComponent {
     ChapterLinks,
     /// The example gallery.
     Gallery,
-    /// The gallery's list of side-by-side examples.
-    ComparisonList,
     /// The page of the incident with this ID.
     IncidentPage(&'static str),
     /// The gallery's list of injectable bugs.

@@ -23,7 +23,7 @@ pub(crate) enum UiChunk {
     Catalog,
     /// Model checking, randomized testing, experiments, the manual and the reference pages.
     Rest,
-    /// The gallery pages that simulate an example in order to draw it.
+    /// The page of an incident, which simulates it in order to draw it.
     Previews,
     /// The protocol editor and the guided labs.
     Editor,

@@ -41,7 +41,7 @@ pub(crate) fn ChoicePrompt() -> Html {
     let options = prompt.options.iter().enumerate().map(|(index, option)| {
         html! {
             <li>
-                <button type="button" class="button"
+                <button type="button" class="button is-choice"
                     onclick={sim.send_on(Command::Choose(index as u32))}>
                     <span>
                         <b>{ option.text.render(language) }</b>

@@ -7,7 +7,6 @@ mod copy_button;
 mod copy_field;
 mod dialog;
 mod embedded_storage_warning;
-mod experiment_links;
 mod fields;
 mod icon;
 pub(crate) mod listing;
@@ -28,7 +27,6 @@ pub(crate) use copy_button::CopyButton;
 pub(crate) use copy_field::CopyField;
 pub(crate) use dialog::Dialog;
 pub(crate) use embedded_storage_warning::embedded_storage_warning;
-pub(crate) use experiment_links::experiment_links;
 pub(crate) use fields::{
     NumberField, Select, SelectField, Switch, TextField, ValidatedField, edit,
 };

@@ -30,10 +30,8 @@ const RUST_BUDGET: usize = 1_230;
 const RHAI_BUDGET: usize = 1_650;
 /// Two protocols side by side.
 const COMPARISON_BUDGET: usize = 1_300;
-/// A page that lists lessons, exercises or incidents.
+/// A page that lists lessons, comparisons, exercises or incidents.
 const LIST_BUDGET: usize = 1_200;
-/// The list of comparisons, without its thumbnails.
-const PREVIEW_BUDGET: usize = 1_400;
 /// The page from which assignments are opened.
 const ASSIGNMENT_BUDGET: usize = 2_650;
 /// The editor and the labs.
@@ -80,12 +78,11 @@ impl Link {
 
     /// A page in the header, or `None` if it has no budget.
     fn page(href: &'static str) -> Option<Self> {
-        use UiChunk::{Assignments, Catalog, Editor, Lists, Previews, Rest};
+        use UiChunk::{Assignments, Catalog, Editor, Lists, Rest};
         let all = Vec::from_iter(PROTOCOLS.iter().map(|it| it.meta().id));
         let (budget, ui, protocols): (_, &[_], &[_]) = match href.trim_start_matches("#/") {
             "learn" | "gallery" | "gallery/incidents" | "gallery/exercises"
-            | "gallery/lectures" => (LIST_BUDGET, &[Lists], &[]),
-            "gallery/compare" => (PREVIEW_BUDGET, &[Lists, Previews], &[]),
+            | "gallery/lectures" | "gallery/compare" => (LIST_BUDGET, &[Lists], &[]),
             "assignment" => (ASSIGNMENT_BUDGET, &[Assignments], &[]),
             "editor" | "editor/labs" => (EDITOR_BUDGET, &[Editor], &[INTERPRETER]),
             "gallery/rules" => (ALL_PROTOCOLS_BUDGET, &[Catalog], &all),

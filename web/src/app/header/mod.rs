@@ -46,7 +46,7 @@ pub(crate) fn Header() -> Html {
                 if let Some(title) = app.route.title() {
                     <strong class="frame-title truncate">{ title }</strong>
                 }
-                <a class="button is-quiet" {href} target="_blank" rel="noopener">
+                <a class="button is-quiet app-link" {href} target="_blank" rel="noopener">
                     { tr!(language, "Open in Quorate") }{ icon(Icon::External) }
                 </a>
             </header>

@@ -87,7 +87,7 @@ fn week_count(class: WeekSelection) -> Text {
 /// `resumed_title` is `None` for a reader who has not started.
 fn start_button(href: String, resumed_title: Option<&str>, language: Language) -> Html {
     html! {
-        <a class="button is-primary" {href}>
+        <a class="button is-primary is-huge" {href}>
             { icon(Icon::Play) }
             if let Some(title) = resumed_title {
                 { tr!(language, "Continue: {title}") }
@@ -126,7 +126,8 @@ fn introduction(completed: &[&str], start_weeks: Option<Html>, language: Languag
     });
     let start = start.or(start_weeks).unwrap_or_else(|| {
         let href = Route::GALLERY.fragment();
-        html! { <a class="button is-primary" {href}>{ tr!(language, "Explore the protocols") }</a> }
+        let label = tr!(language, "Explore the protocols");
+        html! { <a class="button is-primary is-huge" {href}>{ label }</a> }
     });
     let count = introduction.chapters.iter().filter(|it| it.is_complete(completed)).count();
     let progress = text!("{count} of {total} chapters", total = introduction.chapters.len());

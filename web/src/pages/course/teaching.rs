@@ -105,7 +105,7 @@ fn selection_bar(selection: WeekSelection, language: Language) -> Html {
                 } else {
                     // The key clears "Copied" when the link changes.
                     <CopyField key={link.clone()} label={tr!(language, "Class link")}
-                        text={browser::absolute_url(&link)}
+                        text={browser::absolute_url(&link)} class="is-primary"
                         button={tr!(language, "Copy class link")} />
                     <a href={link}>{ tr!(language, "Preview as a student") }</a>
                     <a class="button" href={composer.fragment()}>

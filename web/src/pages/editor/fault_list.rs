@@ -30,7 +30,7 @@ pub(super) fn FaultList() -> Html {
             </ol>
             <button
                 type="button"
-                class="button is-quiet"
+                class="button is-quiet is-small"
                 title={tr!(sim, "Restart without these faults")}
                 onclick={workspace.command(run_without_faults)}>
                 { tr!(sim, "Clear faults") }

@@ -22,7 +22,7 @@ const HOVER_DISTANCE_MAX: f64 = 28.0;
 /// The chart's height divided by its width.
 const ASPECT_RATIO: f64 = 0.62;
 /// The minimum and maximum height, in pixels.
-const HEIGHT_RANGE: (f64, f64) = (240.0, 420.0);
+const HEIGHT_RANGE: (f64, f64) = (280.0, 420.0);
 /// The width to use until the element has been measured, in pixels.
 const WIDTH_INITIAL: u32 = 560;
 
@@ -74,7 +74,7 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     let readout = selected_point.and_then(|(series, position)| plot.read(&chart, series, position));
     html! {
         <figure class="chart">
-            <figcaption><h4>{ &plot.title }</h4></figcaption>
+            <figcaption><h3>{ &plot.title }</h3></figcaption>
             <div class="chart-host surface" ref={host} tabindex="0" role="group" {onpointermove}
                 {onkeydown}
                 aria-label={format!(

@@ -1,4 +1,4 @@
-//! The view of one experiment: settings, progress, charts and a results table.
+//! The view of one experiment: progress, charts, settings and a results table.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -57,27 +57,27 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
     let charts = run.charts().into_iter().enumerate();
     let charts = charts.map(|(index, chart)| html! { <Chart key={index} id={props.id} {chart} /> });
     html! {
-        <article class="page-section experiment">
-            <header>
-                <h3>{ experiment.title.as_str(language) }</h3>
-                <p>{ experiment.description.as_str(language) }</p>
-                <p class="faint">
-                    { tr!(language, "Source" as tests) }{ ": " }<cite>{ experiment.source }</cite>
-                </p>
+        <article class="experiment surface">
+            <header class="course-start wrap-row">
+                <div>
+                    <h2>{ experiment.title.as_str(language) }</h2>
+                    <p>{ tr!(language, "Source" as tests) }{ ": " }{ experiment.source }</p>
+                </div>
+                { start_button(&job, start, language) }
+                if let Some(state) = state {
+                    <p class="progress-line stack is-compact meta">
+                        <progress max={progress.total.to_string()} value={progress.done.to_string()}
+                            aria-label={tr!(language, "Trials completed")} />
+                        <span role="status">{ status(state, &run, language) }</span>
+                    </p>
+                }
             </header>
-            <SettingsForm id={props.id} settings={props.settings.clone()} />
             { for measurement.errors.iter().map(|error| html! {
                 <p class="note is-error" role="alert">{ error }</p>
             }) }
-            { start_button(&job, start, language) }
-            if let Some(state) = state {
-                <div class="progress-line stack is-compact meta">
-                    <progress max={progress.total.to_string()} value={progress.done.to_string()}
-                        aria-label={tr!(language, "Trials completed")} />
-                    <span role="status">{ status(state, &run, language) }</span>
-                </div>
-            }
             <div class="charts">{ for charts }</div>
+            <p class="page-lead">{ experiment.description.as_str(language) }</p>
+            <SettingsForm id={props.id} settings={props.settings.clone()} />
             { table(&run, language) }
         </article>
     }
@@ -87,15 +87,11 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
 fn start_button(job: &JobHandle, start: Callback<MouseEvent>, language: Language) -> Html {
     let handle = job.clone();
     let (class, label, onclick) = if job.state().is_busy() {
-        ("button", phrase!("Stop"), Callback::from(move |_: MouseEvent| handle.stop()))
+        ("button is-huge", phrase!("Stop"), Callback::from(move |_: MouseEvent| handle.stop()))
     } else {
-        ("button is-primary", phrase!("Start"), start)
+        ("button is-primary is-huge", phrase!("Start"), start)
     };
-    html! {
-        <div class="buttons">
-            <button type="button" {class} {onclick}>{ label.as_str(language) }</button>
-        </div>
-    }
+    html! { <button type="button" {class} {onclick}>{ label.as_str(language) }</button> }
 }
 
 impl Measurement {

@@ -6,13 +6,13 @@ mod experiment;
 mod settings_form;
 mod table;
 
-use quorate_core::tr;
+use quorate_core::{Language, tr};
 use quorate_experiment::{EXPERIMENTS, find};
-use yew::{Html, component, html, use_effect_with};
+use yew::{Callback, Html, component, html, use_effect_with};
 
 use crate::platform::browser;
 use crate::state::{Route, use_app};
-use crate::widgets::{SectionTabs, experiment_links};
+use crate::widgets::{SectionTabs, SelectField};
 use experiment::Experiment;
 
 /// Shows the experiment specified in the URL, or the first experiment by default.
@@ -30,25 +30,50 @@ pub(crate) fn Experiments() -> Html {
     html! {
         <main class="gallery" aria-label={tr!(language, "Experiments")}>
             <SectionTabs />
-            <header class="gallery-head flex-column">
-                <h2 class="visually-hidden">{ tr!(language, "Experiments") }</h2>
-                <p>
-                    { tr!(
-                        language,
-                        "Reproduce experiments from papers and compare with the published results.",
-                    ) }
+            <h2 class="visually-hidden">{ tr!(language, "Experiments") }</h2>
+            if current_experiment.is_none() {
+                <p class="note is-error" role="alert">
+                    { tr!(language, "Experiment not found. Choose one of the following:") }
                 </p>
-                if current_experiment.is_none() {
-                    <p class="note is-error" role="alert">
-                        { tr!(language, "Experiment not found. Choose one of the following:") }
-                    </p>
-                }
-                { experiment_links(language, current_experiment.map(|it| it.id)) }
-            </header>
-            if let Some(current_experiment) = current_experiment {
-                <Experiment key={current_experiment.id} id={current_experiment.id}
-                    settings={settings.clone()} />
             }
+            <div class="experiments">
+                { navigation(current_experiment.map(|it| it.id), language) }
+                if let Some(current_experiment) = current_experiment {
+                    <Experiment key={current_experiment.id} id={current_experiment.id}
+                        settings={settings.clone()} />
+                }
+            </div>
         </main>
+    }
+}
+
+/// Links to all experiments. A narrow window shows a drop-down list instead.
+fn navigation(current: Option<&str>, language: Language) -> Html {
+    let href = |id: &str| Route::Experiment(id.to_owned(), String::new()).fragment();
+    let options = EXPERIMENTS.iter().map(|it| (it.id.to_owned(), it.title.as_str(language).into()));
+    let blank = current.is_none().then(Default::default);
+    let onchange = Callback::from(move |id: String| browser::set_fragment(&href(&id)));
+    html! {
+        <nav aria-label={tr!(language, "Experiments")}>
+            <p class="meta">
+                { tr!(
+                    language,
+                    "Reproduce experiments from papers and compare with the published results.",
+                ) }
+            </p>
+            <ul class="levels">
+                for it in EXPERIMENTS {
+                    <li>
+                        <a href={href(it.id)}
+                            aria-current={(current == Some(it.id)).then_some("page")}>
+                            { it.title.as_str(language) }
+                        </a>
+                    </li>
+                }
+            </ul>
+            <SelectField label={tr!(language, "Experiments")} {onchange}
+                options={blank.into_iter().chain(options).collect::<Vec<(String, String)>>()}
+                value={current.unwrap_or_default().to_owned()} />
+        </nav>
     }
 }

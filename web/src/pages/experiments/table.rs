@@ -35,7 +35,7 @@ pub(super) fn table(run: &ExperimentRun, language: Language) -> Html {
     let onclick = Callback::from(move |_| save_file(&name, "text/csv", &csv));
     html! {
         <section class="part">
-            <h4>{ tr!(language, "Table") }</h4>
+            <h3>{ tr!(language, "Table") }</h3>
             <div class="table-frame" tabindex="0" role="region"
                 aria-label={tr!(language, "Table")}>
                 <table><thead><tr>{ for headers }</tr></thead><tbody>{ for body }</tbody></table>

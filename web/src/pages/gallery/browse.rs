@@ -87,7 +87,7 @@ fn lessons(subject: Entry, progress: &Progress, language: Language) -> Html {
                             { tr!(language, "Build it in the lab") }
                         </a>
                     }
-                    { new_run_button(subject.id, language) }
+                    { new_run_button(subject.id, language, "button") }
                     { progress.next_lesson_link(language, "button is-primary") }
                 </div>
             </header>

@@ -1,21 +1,41 @@
 //! The gallery section for side-by-side comparisons.
 
-use quorate_catalog::{CatalogExample, examples};
-use quorate_core::tr;
-use yew::{Html, component, html};
+use quorate_catalog::{CatalogExample, examples, families};
+use quorate_core::{Language, phrase, tr};
+use yew::{Html, html};
 
-use super::card::card;
-use crate::state::use_app;
+use super::sketch;
+use crate::navigation::route_to_example;
 
-/// Lists the examples that run two protocols with the same faults.
-#[component]
-pub(crate) fn ComparisonList() -> Html {
-    let language = use_app().language();
-    let examples = examples().filter(|example| example.group == CatalogExample::COMPARISON);
+/// Lists the lessons that run two protocols, or two versions of one, with the same faults.
+pub(super) fn comparison_list(language: Language) -> Html {
+    let comparisons = examples().filter(|example| example.group == CatalogExample::COMPARISON);
+    let (versions, protocols): (Vec<_>, Vec<_>) =
+        comparisons.partition(|it| it.protocols().next() == it.protocols().last());
+    let groups = [(phrase!("Two protocols"), protocols), (phrase!("One rule changed"), versions)];
     html! {
-        <section>
+        <>
             <p>{ tr!(language, "Two protocols run in lockstep with the same faults.") }</p>
-            <ul class="cards">{ for examples.map(|example| card(&example, language)) }</ul>
-        </section>
+            for (title, examples) in groups {
+                <section class="family-group is-pairs">
+                    <h3>{ title.as_str(language) }</h3>
+                    <ul>{ for examples.into_iter().map(|it| card(it, language)) }</ul>
+                </section>
+            }
+        </>
+    }
+}
+
+fn card(example: CatalogExample, language: Language) -> Html {
+    let family = |id| families().find(|family| family.protocols.contains(&id));
+    let sketches = example.protocols().filter_map(family).map(|family| sketch(family.sketch));
+    html! {
+        <li>
+            <a href={route_to_example(example).fragment()}>
+                <span class="sketch-pair" aria-hidden="true">{ for sketches }</span>
+                <strong>{ example.title().as_str(language) }</strong>
+                <span>{ example.summary().as_str(language) }</span>
+            </a>
+        </li>
     }
 }

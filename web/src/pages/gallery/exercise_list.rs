@@ -1,11 +1,13 @@
 //! The list of built-in exercises, with the user's progress.
 
-use quorate_catalog::{BuiltinExercise, exercises, protocol_title};
-use quorate_core::{text, tr};
+use quorate_catalog::{BuiltinExercise, Family, exercises, families, protocol_title};
+use quorate_core::{Language, phrase, text, tr};
 use web_sys::File;
 use yew::platform::spawn_local;
 use yew::{Callback, Html, component, html, use_state};
 
+use super::learn::PathItem;
+use super::sketch;
 use crate::simulator::exercise::{builtin_fragment, builtin_key, button};
 use crate::simulator::lesson::{
     ImportResult, StoredProgress, export_progress, import_progress_file,
@@ -13,7 +15,7 @@ use crate::simulator::lesson::{
 use crate::state::{AssignmentPage, GalleryPage, use_app};
 use crate::widgets::{FileButton, Icon, icon};
 
-/// Lists all exercises and quizzes, with links to the instructor tools.
+/// Lists all exercises and quizzes by family, with links to the instructor tools.
 #[component]
 pub(crate) fn ExerciseList() -> Html {
     let app = use_app();
@@ -29,32 +31,16 @@ pub(crate) fn ExerciseList() -> Html {
         })
     };
     let progress = StoredProgress::load();
-    let is_solved = |it: &BuiltinExercise| progress.contains(&builtin_key(it.id));
-    let solved_count = exercises().filter(|it| is_solved(it)).count();
-    let total = text!("{solved} of {all} solved", solved = solved_count, all = exercises().count());
-    let items = exercises().map(|exercise| {
-        let protocol = protocol_title(exercise.protocol()).map(|it| it.as_str(language));
-        html! {
-            <li>
-                <a href={builtin_fragment(exercise)}>{ exercise.title.as_str(language) }</a>
-                <small>
-                    { protocol }
-                    if exercise.is_quiz() {
-                        { " · " }{ tr!(language, "quiz") }
-                    }
-                    if is_solved(exercise) {
-                        <b class="is-met">
-                            { icon(Icon::Check) }{ tr!(language, "Done" as exercise) }
-                        </b>
-                    }
-                </small>
-            </li>
-        }
-    });
+    let next = exercises().find(|it| !is_solved(it, &progress));
     html! {
-        <section class="exercise-list">
+        <div class="exercise-list stack">
+            <div class="week-list surface">
+                { header(next, &progress, language) }
+                <div class="levels is-families">
+                    { for families().map(|it| family_list(it, next, &progress, language)) }
+                </div>
+            </div>
             <div class="buttons">
-                <h3>{ total.render(language) }</h3>
                 { button(Icon::Share, tr!(language, "Export progress"), export_progress) }
                 <FileButton label={tr!(language, "Import progress")} accept=".txt,text/plain"
                     onchoose={import} />
@@ -72,7 +58,6 @@ pub(crate) fn ExerciseList() -> Html {
                     <p class="note is-error">{ message.render(language) }</p>
                 }
             </div>
-            <ul>{ for items }</ul>
             <p class="faint">
                 { tr!(
                     language,
@@ -80,6 +65,74 @@ pub(crate) fn ExerciseList() -> Html {
                      copy of an exercise listed above.",
                 ) }
             </p>
+        </div>
+    }
+}
+
+fn is_solved(exercise: &BuiltinExercise, progress: &StoredProgress) -> bool {
+    progress.contains(&builtin_key(exercise.id))
+}
+
+fn header(next: Option<&BuiltinExercise>, progress: &StoredProgress, language: Language) -> Html {
+    let solved = exercises().filter(|it| is_solved(it, progress)).count();
+    let total = text!("{solved} of {all} solved", all = exercises().count());
+    let label = match solved {
+        0 => phrase!("Start: {title}", title),
+        _ => phrase!("Continue: {title}", title),
+    };
+    html! {
+        <section class="course-start wrap-row">
+            <div>
+                <h2>{ total.render(language) }</h2>
+                <p>
+                    { tr!(
+                        language,
+                        "Take over a run and reach the goal. Each protocol's exercises start with \
+                         the easiest.",
+                    ) }
+                </p>
+            </div>
+            if let Some(next) = next {
+                <a class="button is-primary is-huge" href={builtin_fragment(next)}>
+                    { icon(Icon::Play) }{ label.with([next.title.into()]).render(language) }
+                </a>
+            }
         </section>
+    }
+}
+
+fn family_list(
+    family: &Family,
+    next: Option<&BuiltinExercise>,
+    progress: &StoredProgress,
+    language: Language,
+) -> Html {
+    let members = exercises().filter(|it| family.protocols.contains(&it.protocol()));
+    let items = members.zip(1..).map(|(exercise, number)| {
+        let note = if exercise.is_quiz() {
+            Some(phrase!("quiz"))
+        } else if family.protocols.len() > 1 {
+            protocol_title(exercise.protocol())
+        } else {
+            None
+        };
+        let item = PathItem {
+            href: builtin_fragment(exercise),
+            title: exercise.title,
+            number,
+            is_completed: is_solved(exercise, progress),
+            is_next: next.is_some_and(|next| next.id == exercise.id),
+            note,
+        };
+        item.render(language)
+    });
+    let items: Vec<_> = items.collect();
+    html! {
+        if !items.is_empty() {
+            <section>
+                <h3>{ sketch(family.sketch) }{ family.title.as_str(language) }</h3>
+                <ol>{ for items }</ol>
+            </section>
+        }
     }
 }

@@ -89,29 +89,50 @@ impl Progress {
     fn lessons(&self, positions: Range<usize>, language: Language) -> Html {
         let items = positions.map(|position| {
             let (lesson, is_completed) = self.examples[position];
-            let is_next = position == self.next && !is_completed;
-            html! {
-                <li class={is_completed.then_some("is-past")}>
-                    <a href={route_to_example(lesson).fragment()}
-                        aria-current={is_next.then_some("step")}>
-                        <i aria-hidden="true">
-                            if is_completed { { icon(Icon::Check) } } else { { position + 1 } }
-                        </i>
-                        { lesson.title().as_str(language) }
-                        if is_completed {
-                            <span class="visually-hidden">
-                                { " · " }{ tr!(language, "completed") }
-                            </span>
-                        } else if is_next {
-                            <small aria-hidden="true">{ tr!(language, "next" as level) }</small>
-                        } else if lesson.listing == Listing::Essential {
-                            <small>{ tr!(language, "essential") }</small>
-                        }
-                    </a>
-                </li>
-            }
+            let item = PathItem {
+                href: route_to_example(lesson).fragment(),
+                title: lesson.title(),
+                number: position + 1,
+                is_completed,
+                is_next: position == self.next && !is_completed,
+                note: (lesson.listing == Listing::Essential).then_some(phrase!("essential")),
+            };
+            item.render(language)
         });
         html! { <ol>{ for items }</ol> }
+    }
+}
+
+/// A lesson or an exercise in a numbered list.
+pub(super) struct PathItem {
+    pub(super) href: String,
+    pub(super) title: &'static Phrase<0>,
+    pub(super) number: usize,
+    pub(super) is_completed: bool,
+    pub(super) is_next: bool,
+    pub(super) note: Option<&'static Phrase<0>>,
+}
+
+impl PathItem {
+    pub(super) fn render(self, language: Language) -> Html {
+        let Self { href, title, number, is_completed, is_next, note } = self;
+        html! {
+            <li class={is_completed.then_some("is-past")}>
+                <a {href} aria-current={is_next.then_some("step")}>
+                    <i aria-hidden="true">
+                        if is_completed { { icon(Icon::Check) } } else { { number } }
+                    </i>
+                    { title.as_str(language) }
+                    if is_completed {
+                        <span class="visually-hidden">{ " · " }{ tr!(language, "completed") }</span>
+                    } else if is_next {
+                        <small aria-hidden="true">{ tr!(language, "next" as level) }</small>
+                    } else if let Some(note) = note {
+                        <small>{ note.as_str(language) }</small>
+                    }
+                </a>
+            </li>
+        }
     }
 }
 
@@ -121,14 +142,10 @@ pub(super) fn completed_lessons() -> CompletedLessons {
 }
 
 /// A link to a new run of a protocol.
-pub(super) fn new_run_button(protocol: &str, language: Language) -> Html {
+pub(super) fn new_run_button(protocol: &str, language: Language, class: &'static str) -> Html {
     let href = Route::Simulator(Source::NewRun(Some(protocol.to_owned()))).fragment();
     html! {
-        <a
-            class="button"
-            {href}
-            title={tr!(language, "Start a simulation with the default settings.")}
-        >
+        <a {class} {href} title={tr!(language, "Start a simulation with the default settings.")}>
             { tr!(language, "Free play") }
         </a>
     }

@@ -2,7 +2,6 @@
 #![allow(clippy::disallowed_macros, reason = "`html!` uses a disallowed macro for dynamic tags")]
 
 mod browse;
-mod card;
 mod compare;
 mod exercise_list;
 mod incident;
@@ -10,7 +9,6 @@ mod learn;
 mod reference;
 mod rules;
 mod search;
-mod thumbnail;
 
 use quorate_catalog::{Entry, Sketch, locate};
 use quorate_core::{Language, Phrase, phrase, tr};
@@ -21,7 +19,7 @@ use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::state::{AppContext, Category, GalleryPage, Route, use_app};
 use crate::widgets::{SectionTabs, loading, loading_text};
 use browse::Browse;
-pub(crate) use compare::ComparisonList;
+use compare::comparison_list;
 use exercise_list::ExerciseList;
 pub(crate) use incident::IncidentPage;
 use incident::incident_list;
@@ -75,9 +73,7 @@ fn content(page: GalleryPage<'_>, app: &AppContext) -> Option<Html> {
         GalleryPage::Lessons(id) => Entry::find(id).map(|_| list(html! { <Browse /> }))?,
         GalleryPage::Category(Category::Learn) => list(html! { <Browse /> }),
         GalleryPage::Category(Category::Incidents) => list(incident_list(language)),
-        GalleryPage::Category(Category::Compare) => {
-            list(deferred(DeferredComponent::ComparisonList))
-        }
+        GalleryPage::Category(Category::Compare) => list(comparison_list(language)),
         GalleryPage::Category(Category::Exercises) => list(html! { <ExerciseList /> }),
         GalleryPage::Category(Category::InjectBug) | GalleryPage::Rule { .. } => {
             list(deferred(DeferredComponent::BugList))
@@ -115,7 +111,6 @@ pub(crate) fn title(route: &Route) -> &'static Phrase<0> {
         }
         Some(GalleryPage::Concept(id)) => reference::concept_title(id),
         Some(GalleryPage::Incident(id)) => quorate_catalog::incident(id).map(|it| it.title),
-        Some(GalleryPage::Grading) => Some(phrase!("Grade submissions")),
         _ => locate(&route.fragment()).map(|(_, page)| page.label),
     };
     title.unwrap_or(phrase!("Protocols"))

@@ -6,7 +6,8 @@ use quorate_core::{Text, phrase, text, tr};
 use quorate_player::{Command, Player, Session};
 use quorate_simulator::Action;
 use yew::{
-    Callback, Html, KeyboardEvent, MouseEvent, component, html, use_effect_with, use_node_ref,
+    Callback, Html, KeyboardEvent, MouseEvent, classes, component, html, use_effect_with,
+    use_node_ref,
 };
 
 use super::cluster::Cluster;
@@ -125,10 +126,11 @@ fn status_bar(sim: &SimulatorContext, open: Callback<MouseEvent>) -> Html {
 /// Renders the three buttons. While a fault is active, the button that injected it clears it
 /// instead.
 fn buttons(sim: &SimulatorContext, cluster: &Cluster<'_>) -> Html {
-    let button = |class, button_icon, label: Text, is_enabled: bool, action| {
+    let button = |class: &'static str, button_icon, label: Text, is_enabled: bool, action| {
         html! {
             // Unlike `disabled`, `aria-disabled` keeps the focus on the button during an election.
-            <button type="button" {class} aria-disabled={(!is_enabled).then_some("true")}
+            <button type="button" class={classes!("button", "live-action", class)}
+                aria-disabled={(!is_enabled).then_some("true")}
                 onclick={action_handler(sim, action)}>
                 { icon(button_icon) }{ label.render(sim.language()) }
             </button>
@@ -150,9 +152,9 @@ fn buttons(sim: &SimulatorContext, cluster: &Cluster<'_>) -> Html {
     let can_crash = cluster.crash_or_restart().is_some();
     html! {
         <div class="live-actions">
-            { button("button is-crash", crash_icon, crash_label, can_crash, crash) }
-            { button("button is-partition", network_icon, network_label, true, partition) }
-            { button("button is-write", Icon::Request, text!("Send a write"), true, write) }
+            { button("is-crash", crash_icon, crash_label, can_crash, crash) }
+            { button("is-partition", network_icon, network_label, true, partition) }
+            { button("is-write", Icon::Request, text!("Send a write"), true, write) }
         </div>
     }
 }

@@ -223,7 +223,8 @@ pub(crate) fn CommandEntry(props: &CommandEntryProps) -> Html {
     let onfocusout = (draft.error.is_some() && !is_dialog)
         .then(|| edit.reform(|_| -> Box<dyn FnOnce(&mut Draft)> { Box::new(|_| ()) }));
     let button = html! {
-        <SubmitButton class={if is_dialog { "button is-primary" } else { "button" }} {onsubmit}>
+        <SubmitButton {onsubmit}
+            class={if is_dialog { "button is-primary" } else { "button tool command-name" }}>
             { icon(command.icon()) }<span>{ &label }</span>
         </SubmitButton>
     };

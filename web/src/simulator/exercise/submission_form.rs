@@ -103,7 +103,7 @@ fn SubmissionForm(Attempt { assignment, actions, tick }: &Attempt) -> Html {
     html! {
         <div class="submission-form">
             <TextField label={tr!(sim, "Your name")} value={(*name).clone()} {oninput} />
-            <CopyField label={tr!(sim, "Submission link")}
+            <CopyField label={tr!(sim, "Submission link")} class="is-primary is-large"
                 button={tr!(sim, "Copy submission link")}
                 text={browser::absolute_url(&shared_fragment(&scenario))}
                 note={note.render(sim.language())} />

@@ -52,15 +52,15 @@ pub(crate) fn LessonBar() -> Html {
     html! {
         <footer class="story-bar">
             if !is_course {
-                <button type="button" class="button story-exit" title={tr!(sim, "Explore freely")}
-                    onclick={on_click(&sim, exit_lesson)}>
+                <button type="button" class="button is-large story-exit"
+                    title={tr!(sim, "Explore freely")} onclick={on_click(&sim, exit_lesson)}>
                     { icon(Icon::Compass) }<span>{ tr!(sim, "Explore freely") }</span>
                 </button>
                 { view_switch(&sim) }
             }
             { progress(&sim, step.as_ref()) }
             if has_side_panel(&sim) {
-                <button type="button" class="button is-quiet story-details"
+                <button type="button" class="button is-quiet is-large story-details"
                     aria-pressed={sim.app.sheet_open.to_string()} onclick={toggle_details}>
                     { tr!(sim, "Details") }
                 </button>
@@ -96,7 +96,7 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
     let on_continue = if is_last { on_click(sim, finish) } else { sim.send_on(Command::Continue) };
     let label = step.map_or(phrase!("Continue"), |step| continue_label(sim, step));
     let skips = step.is_some_and(|it| it.is_prompting && (is_course || !it.requests_action()));
-    let class = classes!("button", "story-continue", (!skips).then_some("is-primary"));
+    let class = classes!("button", "is-large", "story-continue", (!skips).then_some("is-primary"));
     // If a user action has made the next step unreachable, the continue button undoes that action.
     let is_blocked = step.is_some_and(|step| step.blocker.is_some());
     let replay_label =
@@ -107,15 +107,15 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
                 <UndoButtons />
             }
             if sim.app.animates() {
-                <button type="button" class="button is-quiet story-replay" title={replay_label}
-                    disabled={!sim.player(Player::can_replay)}
+                <button type="button" class="button is-quiet is-large story-replay"
+                    title={replay_label} disabled={!sim.player(Player::can_replay)}
                     onclick={sim.send_on(Command::Replay)}>
                     { icon(Icon::Replay) }<span>{ replay_label }</span>
                 </button>
             }
             <button
                 type="button"
-                class="button is-icon story-back"
+                class="button is-icon is-large story-back"
                 title={tr!(sim, "Back" as lesson)}
                 aria-label={tr!(sim, "Back" as lesson)} disabled={!sim.player(Player::can_go_back)}
                 onclick={sim.send_on(Command::Back)}>
@@ -223,7 +223,7 @@ fn return_bar(sim: &SimulatorContext) -> Html {
     if sim.player(Player::suspended_step).is_some() {
         return html! {
             <footer class="story-bar is-inactive" aria-label={tr!(sim, "Lesson")}>
-                <button type="button" class="button is-primary"
+                <button type="button" class="button is-primary is-large"
                     onclick={sim.send_on(Command::ReturnToLesson)}>
                     { icon(Icon::ChevronLeft) }{ tr!(sim, "Back to lesson") }
                 </button>

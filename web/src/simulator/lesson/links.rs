@@ -101,7 +101,7 @@ fn bug_demo_button(sim: &SimulatorContext, current: CatalogExample) -> Option<Ht
 pub(super) fn back_link(sim: &SimulatorContext) -> Option<Html> {
     let origin = bug_demo::origin().filter(|_| !sim.app.presentation.is_embedded())?;
     Some(html! {
-        <a class="button" href={origin.fragment()}>
+        <a class="button is-large" href={origin.fragment()}>
             { icon(Icon::ChevronLeft) }{ tr!(sim, "Back to previous view") }
         </a>
     })

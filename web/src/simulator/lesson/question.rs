@@ -82,7 +82,7 @@ fn choices(
         };
         html! {
             <li>
-                <button type="button" class={classes!("button", mark.map(|(class, _)| class))}
+                <button type="button" class={classes!("button", "is-choice", mark.map(|it| it.0))}
                     aria-pressed={selected.map(|it| (it == index).to_string())}
                     aria-disabled={selected.is_some().to_string()}
                     onclick={on_select.reform(move |_: MouseEvent| index)}>

@@ -18,7 +18,7 @@ pub(crate) fn UndoButtons() -> Html {
             Callback::from(move |_: MouseEvent| _ = change(&sim))
         };
         html! {
-            <button type="button" class="button is-icon is-undo" aria-label={sim.tr(label)}
+            <button type="button" class="button is-icon is-large is-undo" aria-label={sim.tr(label)}
                 title={key.tooltip(help, sim.language())} {onclick}>
                 { icon(symbol) }<span>{ sim.tr(label) }</span>
             </button>

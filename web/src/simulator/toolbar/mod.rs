@@ -159,7 +159,7 @@ fn start_again_button(sim: &SimulatorContext) -> Html {
 fn exit_button(sim: &SimulatorContext) -> Html {
     let onclick = sim.dispatch_on_click(AppAction::ExitPresentation);
     html! {
-        <button type="button" class="button is-quiet" {onclick}>
+        <button type="button" class="button is-quiet tool" {onclick}>
             { icon(Icon::Close) }{ tr!(sim, "Exit") }
         </button>
     }

@@ -1,4 +1,5 @@
-//! Checks that the style sheets keep to their layers, scales and breakpoints.
+//! Checks that the style sheets keep to their layers, scales and breakpoints, and that a button
+//! looks the same wherever it is.
 
 use super::{File, assert_none, files};
 
@@ -13,8 +14,7 @@ const BREAKPOINTS: [[&str; 2]; 6] = [
 ];
 
 /// The class of each shared component, and the sheet that styles it.
-const COMPONENTS: [(&str, &str); 8] = [
-    ("button", "buttons"),
+const COMPONENTS: [(&str, &str); 7] = [
     ("dialog", "dialog"),
     ("lab", "simulator-layout"),
     ("lab-stage", "stage"),
@@ -23,6 +23,13 @@ const COMPONENTS: [(&str, &str); 8] = [
     ("poster", "gallery"),
     ("segmented", "forms"),
 ];
+
+/// The properties with which a page may position a button, by their first words.
+const PLACEMENT: &str = "--button align-self content display flex: grid height inset justify-self \
+    margin max-width min-width order outline-offset position width";
+
+/// The height of a touch target, which applies to every kind of control.
+const TOUCH_TARGET: &str = "min-height: 44px";
 
 /// These sheets adapt every component to another medium.
 const OTHER_MEDIA: [&str; 3] = ["handout", "plain-pages", "print"];
@@ -40,7 +47,7 @@ fn violations(file: &File) -> Vec<String> {
     let sheet = file.path.trim_start_matches("web/styles/").trim_end_matches(".css");
     let (mut found, mut depth) = (Vec::new(), 0);
     for (number, line) in file.lines() {
-        if line.trim_start().starts_with("/*") || line.trim_start().starts_with("* ") {
+        if is_comment(line) {
             continue;
         }
         let mut report = |reason: &str| found.push(format!("{}:{number}: {reason}", file.path));
@@ -60,7 +67,65 @@ fn violations(file: &File) -> Vec<String> {
             }
         }
     }
+    if !OTHER_MEDIA.contains(&sheet) {
+        found.extend(button_violations(file, sheet == "buttons"));
+    }
     found
+}
+
+/// Variants are defined in buttons.css, without ancestors. Other sheets only position `.button`.
+fn button_violations(file: &File, defines_variants: bool) -> Vec<String> {
+    let (mut found, mut pending, mut is_button) = (Vec::new(), String::new(), false);
+    for (number, line) in file.lines().filter(|(_, line)| !is_comment(line)) {
+        let mut report = |reason: &str| found.push(format!("{}:{number}: {reason}", file.path));
+        let code = line.split("/*").next().unwrap_or(line);
+        for character in code.chars().chain([' ']) {
+            if !"{;}".contains(character) {
+                pending.push(character);
+                continue;
+            }
+            let text = std::mem::take(&mut pending);
+            let text = text.trim();
+            if character == '{' && !text.starts_with('@') {
+                let selectors = split_outside_arguments(text, ",");
+                let selectors = selectors.iter().map(|it| split_outside_arguments(it, " >+~"));
+                let selectors: Vec<_> = selectors.collect();
+                is_button = selectors.iter().filter_map(|it| it.last()).any(|it| is_a_button(it));
+                if defines_variants && selectors.iter().any(|compounds| compounds.len() > 1) {
+                    report("a variant must not depend on an ancestor or a sibling");
+                }
+            } else if character == '}' {
+                is_button = false;
+            } else if is_button && !defines_variants && !is_placement(text) {
+                report("use a variant from buttons.css; a page may only position a button");
+            }
+        }
+    }
+    found
+}
+
+fn is_comment(line: &str) -> bool {
+    ["/*", "* ", "*/"].iter().any(|start| line.trim_start().starts_with(start))
+}
+
+fn split_outside_arguments<'a>(text: &'a str, separators: &str) -> Vec<&'a str> {
+    let mut depth = 0;
+    let parts = text.split(|character| {
+        depth += i32::from(character == '(') - i32::from(character == ')');
+        depth == 0 && separators.contains(character)
+    });
+    parts.filter(|part| !part.is_empty()).collect()
+}
+
+/// True if a compound selector has the class `button`, also as an alternative in `:is()`.
+fn is_a_button(compound: &str) -> bool {
+    let parts = split_outside_arguments(compound, ":").into_iter();
+    let mut parts = parts.filter(|part| !part.starts_with("not(") && !part.starts_with("has("));
+    parts.any(|part| part.split(',').any(|it| selects(it.trim_end_matches([')', ' ']), "button")))
+}
+
+fn is_placement(declaration: &str) -> bool {
+    declaration == TOUCH_TARGET || PLACEMENT.split(' ').any(|it| declaration.starts_with(it))
 }
 
 fn is_outside_layers(line: &str) -> bool {
@@ -130,10 +195,27 @@ fn each_kind_of_violation_is_detected() {
         ("    gap: 0 0.4rem;", 1),
         ("    margin: -6px 0;", 1),
         ("    border-radius: 7px;", 1),
-        ("  .card .button:hover {", 1),
+        ("  .card .menu:hover {", 1),
+        ("  .card .button:hover { color: red; }", 1),
+        ("  .card :is(\n    .button, p\n  ),\n  .row {\n    min-height: 3rem;\n  }", 1),
+        ("  .card :is(p, .button) { flex-direction: column; }", 1),
+        ("  .card > .button { flex: 1; --button-height: 3rem; } .row { color: red; }", 0),
+        ("  .card a:not(.button), .card:has(.button), .buttons { color: red; }", 0),
         ("  .button > .icon, .card:has(.button) { margin: -1px var(--space-2) 3rem; }", 0),
     ] {
         let file = File { path: "web/styles/cards.css".to_owned(), text: text.to_owned() };
+        assert_eq!(violations(&file).len(), count, "{text}");
+    }
+}
+
+#[test]
+fn a_variant_with_an_ancestor_is_detected() {
+    for (text, count) in [
+        ("  .card .button {", 1),
+        ("  .button.is-small,\n  :where(.card)>.button {", 1),
+        ("  @container row (width < 1rem) {\n    .button:is(.is-quiet, .is-small) {", 0),
+    ] {
+        let file = File { path: "web/styles/buttons.css".to_owned(), text: text.to_owned() };
         assert_eq!(violations(&file).len(), count, "{text}");
     }
 }

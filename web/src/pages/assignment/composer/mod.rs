@@ -312,11 +312,11 @@ fn summary(draft: &Assignment, open: &Callback<Modal>, language: Language) -> Ht
                 )) }
             }
             { button(
-                "",
+                "is-large",
                 tr!(language, "Preview as a student"),
                 move || preview.emit(Modal::Preview),
             ) }
-            { button("is-primary", tr!(language, "Share with students"),
+            { button("is-primary is-large", tr!(language, "Share with students"),
                 move || hand_out.emit(Modal::HandOut)) }
             if !draft::slot().is_saved() {
                 { warning(tr!(

@@ -44,7 +44,7 @@ pub(in crate::pages::assignment) fn CourseAssignments() -> Html {
                      the questions before you use them for a grade.",
                 ) }
             </p>
-            { for buttons }
+            <div class="buttons">{ for buttons }</div>
         </div>
     }
 }

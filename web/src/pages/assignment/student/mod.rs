@@ -233,7 +233,7 @@ fn sidebar(
                 </h3>
                 <div class="buttons">{ for links }</div>
                 { button(
-                    "is-primary",
+                    "is-primary is-large",
                     tr!(language, "Finish and submit"),
                     move || finish.emit(()),
                 ) }

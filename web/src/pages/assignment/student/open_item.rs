@@ -179,7 +179,7 @@ pub(in crate::pages::assignment) fn SavedSolution() -> Html {
                      Open the exercise again from the assignment.",
                 ))) }
             }
-            <a class="button is-primary" href={return_fragment(item.as_deref())}>
+            <a class="button is-primary is-large" href={return_fragment(item.as_deref())}>
                 { tr!(sim, "Continue the assignment") }{ icon(Icon::ChevronRight) }
             </a>
         </div>

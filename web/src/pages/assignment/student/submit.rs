@@ -65,10 +65,9 @@ pub(super) fn SubmitDialog(props: &SubmitDialogProps) -> Html {
                     ) }
                 </p>
                 if link.len() <= LINK_CHARACTERS_MAX {
-                    <div class="main-link">
-                        <CopyField label={tr!(language, "Submission link")} text={link}
-                            button={tr!(language, "Copy submission link")} />
-                    </div>
+                    <CopyField label={tr!(language, "Submission link")} text={link}
+                        class="is-primary is-large"
+                        button={tr!(language, "Copy submission link")} />
                 } else {
                     <p>
                         { tr!(language, "The link is too long to share, so use a file instead.") }

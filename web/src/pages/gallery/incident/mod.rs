@@ -44,11 +44,12 @@ pub(crate) fn IncidentPage(props: &IncidentPageProps) -> Html {
                     <h2 id={HEADING_ID} tabindex="-1">{ incident.title.as_str(language) }</h2>
                     { byline(incident, language) }
                 </div>
-                <a class="button" href={incident.report.url} target="_blank"
+                <a class="button is-large" href={incident.report.url} target="_blank"
                     rel="noopener noreferrer">
                     { tr!(language, "Read the original report") }{ icon(Icon::External) }
                 </a>
-                <a class="button is-primary" href={route_to_step(recording.example, 1).fragment()}>
+                <a class="button is-primary is-large"
+                    href={route_to_step(recording.example, 1).fragment()}>
                     { tr!(language, "Play both runs") }
                 </a>
             </header>

@@ -42,12 +42,12 @@ pub(super) fn protocol_page(protocol: &'static dyn AnyProtocol, app: &AppContext
             { breadcrumb(GalleryPage::Lessons(meta.id), language) }
             <header class="page-head wrap-row">
                 <h2 id={HEADING_ID} tabindex="-1">{ meta.title.as_str(language) }</h2>
-                <button type="button" class="button is-quiet"
+                <button type="button" class="button is-quiet is-large"
                     onclick={|_: MouseEvent| _ = gloo::utils::window().print()}>
                     { tr!(language, "Print") }
                 </button>
-                { new_run_button(meta.id, language) }
-                { progress.next_lesson_link(language, "button is-primary") }
+                { new_run_button(meta.id, language, "button is-large") }
+                { progress.next_lesson_link(language, "button is-primary is-large") }
             </header>
             <p class="reference-lead">{ meta.summary.as_str(language) }</p>
             { columns(page_sections, &link, language) }

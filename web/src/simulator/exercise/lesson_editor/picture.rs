@@ -202,8 +202,8 @@ fn panel_buttons(
         let onclick = edit(step, onchange, move |step, _: MouseEvent| step.staging.panels = next);
         let is_ambiguous = panels.iter().any(|(other, same)| other != id && same == title);
         html! {
-            <button type="button" class="button" aria-pressed={is_chosen.to_string()} {disabled}
-                title={id.to_owned()} {onclick}>
+            <button type="button" class="button is-small" aria-pressed={is_chosen.to_string()}
+                {disabled} title={id.to_owned()} {onclick}>
                 { if title.is_empty() { id } else { title } }
                 { (is_ambiguous && !title.is_empty()).then(|| format!(" ({id})")) }
             </button>

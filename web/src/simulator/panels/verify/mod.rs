@@ -110,8 +110,8 @@ pub(super) fn find_bug_button(sim: &SimulatorContext) -> Option<Html> {
         tr!(sim, "No bug is enabled in your run. This tries a known bug in a separate run.")
     };
     Some(html! {
-        <div class="find-bug stack is-compact">
-            <button type="button" class="button" {onclick}>
+        <div class="stack is-compact">
+            <button type="button" class="button is-suggested" {onclick}>
                 { tr!(sim, "Find a run that shows a bug") }
             </button>
             <p class="faint">{ explanation }</p>

@@ -40,7 +40,8 @@ pub(super) fn clock_buttons(sim: &SimulatorContext) -> Html {
             // An embedded view shows the diagram only while clocks are on. Omit the toggle there,
             // because turning the clocks off would hide the toggle too.
             if !sim.app.presentation.is_embedded() {
-                <button type="button" class="button is-quiet" title={tr!(sim, "Logical clocks")}
+                <button type="button" class="button is-quiet is-small"
+                    title={tr!(sim, "Logical clocks")}
                     aria-pressed={current.is_some().to_string()}
                     onclick={set(current.is_none().then_some(ClockKind::Lamport))}>
                     { icon(Icon::Clock) }<span>{ tr!(sim, "Logical clocks") }</span>
@@ -93,8 +94,8 @@ fn tool_button(
 ) -> Html {
     let label = sim.tr(label);
     html! {
-        <button type="button" class="button is-quiet is-icon" aria-label={label} title={label}
-            aria-pressed={pressed.then_some("true")} {onclick}>
+        <button type="button" class="button is-quiet is-icon is-small" aria-label={label}
+            title={label} aria-pressed={pressed.then_some("true")} {onclick}>
             { icon(symbol) }
         </button>
     }
