@@ -224,7 +224,7 @@ fn skipped_sheets(content: &FileContent, language: Language) -> Option<String> {
     let names: Vec<_> = sheets.iter().skip(1).map(|(name, _)| excerpt(name)).collect();
     Some(tr!(
         language,
-        "These sheets were not read: {names}. Save them as separate files, or use the gradebook, \
+        "These sheets were not read: {names}. Save them as separate files, or grade by student, \
          which reads every sheet.",
         names = names.join(", ")
     ))
