@@ -213,7 +213,6 @@ impl LinkReport {
             row.actions = Some(judgment.actions.len());
             row.best_action_count = exercise.authored_goal.best_action_count;
             row.solved_at = judgment.solved_at();
-            row.world = Some(judgment.world);
         }
         Ok(())
     }
@@ -225,7 +224,7 @@ fn skipped_sheets(content: &FileContent, language: Language) -> Option<String> {
     let names: Vec<_> = sheets.iter().skip(1).map(|(name, _)| excerpt(name)).collect();
     Some(tr!(
         language,
-        "These sheets were not read: {names}. Save them as separate files, or use the gradebook, \
+        "These sheets were not read: {names}. Save them as separate files, or grade by student, \
          which reads every sheet.",
         names = names.join(", ")
     ))
