@@ -4,13 +4,14 @@ use quorate_catalog::PROTOCOLS;
 use quorate_conformance::common::Failures;
 use quorate_core::{Mark, NodeId, RuleFired, Service, Stake};
 use quorate_protocol_harness::random_scenario;
-use quorate_scenario::{Scenario, decode, link, race};
+use quorate_scenario::{Scenario, decode, link};
 use quorate_simulator::{Detail, Event, EventKind, FaultIntensity, Record, Run, Setup};
 use quorate_test_tiers::seeds;
 
 use super::Narrative;
 use super::beats::Beat;
 use super::sentence::{Kind, Sentence};
+use crate::race;
 
 /// A run's events, and its narration.
 struct Story {
@@ -91,7 +92,9 @@ fn every_protocol_narrates_its_decisive_moments_in_order() {
         let mut scenarios = Vec::new();
         for setup in setups {
             scenarios.push(random_scenario(&setup, FaultIntensity::default()));
-            scenarios.extend(race(&setup));
+            let first = race(&Scenario::new(setup), setup.seed);
+            scenarios.extend(first.as_ref().and_then(|first| race(first, setup.seed)));
+            scenarios.extend(first);
         }
         // The script of a bug leads to a rare rule.
         let scripts = meta.bugs.iter().map(|bug| decode(bug.script, PROTOCOLS).expect(bug.id));

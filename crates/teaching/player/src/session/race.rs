@@ -1,14 +1,16 @@
 //! A run in which two clients propose different values.
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{Key, Mark, NodeId, Operation, Recipients, Service, Tick};
+use quorate_core::{Key, Mark, NodeId, Operation, Recipients, Service, Stake, Tick};
 use quorate_scenario::Scenario;
-use quorate_simulator::{Action, Event, ScheduledAction, Setup, Timestamp, World};
+use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
 
-use super::seed_search::{choose_seed, has_event};
+use super::seed_search::{choose_seed, events};
 
 /// Leaves a coordinator time to open its first round.
 const START: Tick = 400 * MILLISECOND;
+/// A search looks no further than this.
+const END: Tick = 2 * START;
 /// The time between the playback position and the first proposal.
 const LEAD_IN: Tick = 10 * MILLISECOND;
 
@@ -27,18 +29,18 @@ pub fn race(current: &Scenario, seed: u64) -> Option<Scenario> {
     let setup = Setup { seed, clients, workload: 0, is_manual: false, ..current.setup };
     let duel = proposals(setup, 0);
     if meta.recipients == Recipients::All {
-        return Some(choose_seed(duel, |it| has_event(it, 2 * START, &mut is_collision)));
+        return Some(choose_seed(duel, has_collision));
     }
     let staggered = proposals(setup, head_start(&setup));
     if staggered.actions.iter().all(|it| current.actions.contains(it)) {
         return Some(duel);
     }
-    Some(choose_seed(staggered, |it| has_event(it, 3 * START, &mut is_adoption)))
+    Some(choose_seed(staggered, has_adoption))
 }
 
 /// X proposes 5 through the first node. After `delay`, Y proposes 6 through the last.
 fn proposals(setup: Setup, delay: Tick) -> Scenario {
-    let proposals = [(0, 0, 5, START), (1, last_node(&setup), 6, START + delay)];
+    let proposals = [(0, 0, 5, START), (1, setup.nodes.saturating_sub(1), 6, START + delay)];
     let actions = proposals.map(|(client, node, value, tick)| {
         let (client, operation) = (NodeId::client(client), Operation::Set { key: Key::X, value });
         let action = match setup.protocol.meta().recipients {
@@ -51,25 +53,17 @@ fn proposals(setup: Setup, delay: Tick) -> Scenario {
     Scenario { actions: actions.into(), end, ..Scenario::new(setup) }
 }
 
-const fn last_node(setup: &Setup) -> u16 {
-    setup.nodes.saturating_sub(1)
-}
-
 /// Three message delays: the first proposer is then in phase 2, but its value is not yet learned.
 const fn head_start(setup: &Setup) -> Tick {
     let (min, max) = setup.network.delay;
     3 * min.midpoint(max)
 }
 
-/// True if the protocol marks the event as a fault, although the run has none.
-fn is_collision(_: &World, event: &Event) -> bool {
-    event.rules.iter().any(|fired| fired.rule.mark == Some(Mark::Fault))
+/// True if the protocol marks an event as a fault, although the run has none.
+fn has_collision(scenario: &Scenario) -> bool {
+    events(scenario, END).flat_map(|it| it.rules).any(|it| it.rule.mark == Some(Mark::Fault))
 }
 
-/// True if the second proposer now works for the first client's request.
-fn is_adoption(world: &World, event: &Event) -> bool {
-    let proposer = NodeId::new(last_node(world.setup()));
-    let Some(process) = world.processes().get(proposer.index()) else { return false };
-    let request = || process.node.view(world.parameters_of(proposer)).request;
-    event.location == Some(proposer) && request().is_some_and(|it| it.client == NodeId::client(0))
+fn has_adoption(scenario: &Scenario) -> bool {
+    events(scenario, END).flat_map(|it| it.rules).any(|it| it.rule.stake == Some(Stake::Adoption))
 }

@@ -2,13 +2,13 @@
 //! replays the same run whatever the search would choose.
 
 use quorate_core::time::SECOND;
-use quorate_core::{Mark, Outcome, Tick, Tone};
+use quorate_core::{Kind, Mark, Outcome, Stake, Tick, Tone};
 use quorate_scenario::Scenario;
-use quorate_simulator::{Detail, Event, EventKind, Packet, Record, Run, Setup, World};
+use quorate_simulator::{Detail, Event, EventKind, Packet, Record, Run, Setup};
 
 /// The limits of a search, which blocks the page.
 const SEEDS_MAX: u64 = 128;
-const EVENTS_MAX: u64 = 500;
+const EVENTS_MAX: usize = 500;
 /// By this time, the request of a new run has completed.
 const OPENING_END: Tick = 3 * SECOND / 2;
 
@@ -25,21 +25,16 @@ pub(super) fn choose_seed(scenario: Scenario, is_suitable: fn(&Scenario) -> bool
     scenario
 }
 
-/// True if an event before `end` matches. The function also receives the state after the event.
-pub(super) fn has_event(
-    scenario: &Scenario,
-    end: Tick,
-    matches: &mut dyn FnMut(&World, &Event) -> bool,
-) -> bool {
+/// The events of a run before `end`, which are simulated as they are needed.
+pub(super) fn events(scenario: &Scenario, end: Tick) -> impl Iterator<Item = Event> {
     let mut run = Run::unchecked(&scenario.setup, &scenario.actions);
-    let mut record = Record::new(Detail::Steps);
-    while run.world().events() < EVENTS_MAX && run.next_tick().is_some_and(|tick| tick < end) {
+    let mut record = Record::new(Detail::All);
+    let steps = std::iter::from_fn(move || {
+        run.next_tick().filter(|tick| *tick < end)?;
         run.step(&mut record);
-        if record.events.drain(..).any(|event| matches(run.world(), &event)) {
-            return true;
-        }
-    }
-    false
+        Some(std::mem::take(&mut record.events))
+    });
+    steps.take(EVENTS_MAX).flatten()
 }
 
 /// Chooses a seed with which a new run shows the textbook case: no rival, rejection, redirect or
@@ -53,26 +48,16 @@ pub fn textbook_case(scenario: Scenario) -> Scenario {
 }
 
 fn is_textbook_case(scenario: &Scenario) -> bool {
-    let mut epochs = vec![0; scenario.setup.nodes.into()];
-    let mut candidate = None;
-    !has_event(scenario, OPENING_END, &mut |world, event| {
-        if let Some(node) = event.location
-            && let Some(summary) = event.after.and_then(|it| it.summary)
-            && let Some(epoch) = epochs.get_mut(node.index())
-        {
-            // A candidate starts an epoch when its own timer expires. The others follow a message.
-            let is_new = std::mem::replace(epoch, summary.epoch) < summary.epoch;
-            let is_candidate = is_new && matches!(event.kind, EventKind::Fired(_));
-            if is_candidate && candidate.replace(node).is_some() {
-                return true;
-            }
-        }
-        is_detour(world, event)
+    let kinds = scenario.setup.protocol.meta().message_kinds;
+    let mut candidacies = 0;
+    events(scenario, OPENING_END).all(|event| {
+        let stakes = event.rules.iter().filter_map(|fired| fired.rule.stake);
+        candidacies += stakes.filter(|stake| *stake == Stake::Candidacy).count();
+        candidacies <= 1 && !is_detour(&event, kinds)
     })
 }
 
-fn is_detour(world: &World, event: &Event) -> bool {
-    let kinds = world.setup().protocol.meta().message_kinds;
+fn is_detour(event: &Event, kinds: &[Kind]) -> bool {
     let is_rejection = |packet: &Packet| match packet {
         Packet::Message(message) => {
             kinds.get(message.kind()).is_some_and(|kind| kind.tone == Tone::Rejection)

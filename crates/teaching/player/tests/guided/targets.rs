@@ -3,6 +3,7 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_conformance::common::Failures;
 use quorate_core::{Language, Mark};
+use quorate_player::{initial_scenario, initial_setup, textbook_case};
 use quorate_protocol_harness::random_scenario;
 use quorate_scenario::{Scenario, find_protocol, link};
 use quorate_simulator::{FaultIntensity, Record, Run, Setup};
@@ -80,16 +81,11 @@ fn openings_are_short() {
     ];
     let mut failures = Failures::default();
     for (id, limit) in limits {
-        let meta = find_protocol(id, PROTOCOLS).expect("a built-in protocol").meta();
-        let has_election = meta.rules.iter().any(|rule| rule.mark == Some(Mark::Election));
-        let write = match (meta.environment.clients, has_election) {
-            (0, _) => "",
-            (_, true) => "~800.X.L.S5",
-            (_, false) => "~40.X.L.S5",
-        };
-        let transport = if meta.transport.is_stream() { ".ttcp" } else { "" };
+        let protocol = find_protocol(id, PROTOCOLS).expect("a built-in protocol");
+        // The seeds are far apart, so that their searches end at different runs.
         let mut totals = [0, 1, 2, 3, 4, 5, 6, 7, 8].map(|seed| {
-            let mut viewer = Viewer::open(&format!("1.{id}.x{seed}.w0{transport}{write}"));
+            let scenario = initial_scenario(initial_setup(protocol, seed * 1_000));
+            let mut viewer = Viewer::new(&textbook_case(scenario));
             viewer.watch(100.0);
             // The web app skips the time before the first message.
             (viewer.read_at_ms() - viewer.seen[0].at_ms) / 1_000.0
