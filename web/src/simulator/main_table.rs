@@ -6,7 +6,7 @@ use quorate_diagram::{Element, LessonPictureOptions, ProtocolDiagram};
 use quorate_simulator::Setup;
 use yew::{Callback, Html, component, hook, html};
 
-use crate::simulator::cluster_view::has_own_view;
+use crate::simulator::cluster_view::{has_own_view, shows_facts};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::diagram_surface::{Draw, use_surface};
 use crate::simulator::last_decision::last_decision;
@@ -32,10 +32,19 @@ pub(super) fn use_main_table(
 ) -> Html {
     let (language, selection, is_free_play) = (sim.language(), sim.selection(), sim.is_free_play());
     let has_own_view = has_own_view(&sim.app, &sim.session);
+    let shows_facts = shows_facts(&sim.app, &sim.session);
     let draw: Draw = Box::new(move |session, size| {
         let request = session.own_request().filter(|_| is_free_play);
-        let options =
-            LessonPictureOptions { size, language, selection, request, ..Default::default() };
+        let emphasis = shows_facts.then(|| session.emphasis());
+        let options = LessonPictureOptions {
+            size,
+            language,
+            selection,
+            request,
+            shows_facts,
+            emphasis: emphasis.as_ref(),
+            ..Default::default()
+        };
         let describe = |run: &DiagramSource<'_>| {
             let mut panels = side_panels(session, has_own_view, run);
             if let Some(edit) = edit {
@@ -48,7 +57,7 @@ pub(super) fn use_main_table(
         report.emit(std::mem::take(&mut table.elements));
         table.into()
     });
-    let inputs = (language, selection, is_free_play, has_own_view, edit.is_some());
+    let inputs = (language, selection, is_free_play, shows_facts, has_own_view, edit.is_some());
     let surface = use_surface(sim, ["protocol-", "second-protocol-"], inputs, draw);
     let explained = sim.selection().node().filter(|_| sim.app.presentation.is_embedded());
     html! {

@@ -14,7 +14,7 @@ use yew::{
 
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::cluster_view::{
-    ClusterView, has_own_view, is_swapped, shows_toolbar, use_shortcuts,
+    ClusterView, has_own_view, is_swapped, shows_facts, shows_toolbar, use_shortcuts,
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::diagram_surface::{Draw, MAIN_VIEW_IDS, describe, use_surface};
@@ -157,13 +157,13 @@ fn use_panels(
         language: sim.language(),
         selection: sim.selection(),
         animates: sim.app.animates(),
-        omits_table,
         panels,
         ..ProtocolDiagramOptions::default()
     };
     let key = (sim.session.clone(), options.language, panels, sim.app.presentation.main_view);
     let places = use_memo(key, |_| RefCell::new((0.0, PanelPlaces::default())));
     let (is_free_play, has_own_view) = (sim.is_free_play(), has_own_view(&sim.app, &sim.session));
+    let shows_facts = shows_facts(&sim.app, &sim.session);
     let draw: Draw = Box::new(move |session, size| {
         let request = session.own_request().filter(|_| is_free_play);
         let mut memory = places.borrow_mut();
@@ -173,18 +173,31 @@ fn use_panels(
             (*width, *places) = (size.width, PanelPlaces::default());
         }
         let timeline = session.timeline();
-        let diagram = ProtocolDiagram::in_places(
-            &|run| side_panels(session, has_own_view, run),
-            timeline.world(),
-            timeline.diagram_record(),
-            timeline.clock(),
-            ProtocolDiagramOptions { width: size.width, request, ..options },
-            places,
-        );
+        let describe = |run: &DiagramSource<'_>| side_panels(session, has_own_view, run);
+        let diagram = if omits_table {
+            let ProtocolDiagramOptions { language, selection, animates, .. } = options;
+            let emphasis = shows_facts.then(|| session.emphasis());
+            let options = LessonPictureOptions {
+                size,
+                language,
+                selection,
+                animates,
+                request,
+                shows_facts,
+                emphasis: emphasis.as_ref(),
+                ..Default::default()
+            };
+            ProtocolDiagram::side_panel(&describe, timeline, &options, panels, places)
+        } else {
+            let (world, record) = (timeline.world(), timeline.diagram_record());
+            let options = ProtocolDiagramOptions { width: size.width, request, ..options };
+            ProtocolDiagram::in_places(&describe, world, record, timeline.clock(), options, places)
+        };
         set_can_expand.emit(diagram.has_many_panels);
         diagram.into()
     });
     let is_seeking = sim.player(Player::is_seeking);
-    let inputs = (options, is_free_play, has_own_view, sim.app.presentation.main_view, is_seeking);
+    let main_view = sim.app.presentation.main_view;
+    let inputs = (options, is_free_play, shows_facts, has_own_view, main_view, is_seeking);
     use_surface(sim, id_prefixes, inputs, draw)
 }

@@ -109,7 +109,14 @@ pub(super) fn phases(panel: Element<'_>) -> Parsed<Figure> {
             Ordering::Greater if members.is_empty() => Progress::Ahead,
             _ => Progress::Current,
         };
-        Ok(Stage { id: it.id(), name: it.label(false), note: it.text("note"), progress, members })
+        Ok(Stage {
+            id: it.id(),
+            name: it.label(false),
+            note: it.text("note"),
+            progress,
+            tone: Tone::Leader,
+            members,
+        })
     })?;
     Ok(Figure::Phases(stages))
 }

@@ -26,6 +26,7 @@ mod panel_layout;
 mod scenario_actions;
 mod script_api;
 mod searches;
+mod side_panel;
 mod success_cases;
 mod tcp;
 mod templates;

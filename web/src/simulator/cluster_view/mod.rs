@@ -164,6 +164,11 @@ fn has_facts(app: &AppState, session: &SessionHandle) -> bool {
         && (session.mode() != Mode::Exercise || app.presentation.is_embedded())
 }
 
+/// True if the cluster view has the facts and colors of free play, which the panels then share.
+pub(crate) fn shows_facts(app: &AppState, session: &SessionHandle) -> bool {
+    has_facts(app, session) && !app.shows_node_data
+}
+
 /// Returns the DOM ID of the cluster view's focusable element.
 pub(crate) fn view_element_id(side: Side) -> String {
     format!("{}stage", id_prefix(side))
@@ -182,7 +187,7 @@ pub(crate) fn view_options(
         is_presenting: is_presenting(app, session, size.0),
         picture_scale: None,
         staging: scene.staging,
-        shows_facts: has_facts(app, session) && !app.shows_node_data,
+        shows_facts: shows_facts(app, session),
         language: app.language(),
         entries: if session.player(Player::shows_commands) {
             EntryText::Command

@@ -4,7 +4,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::{
-    DiagramSource, Figure, Header, Look, Matrix, Note, Panel, Row, Step, Tile, Transit, names,
+    DiagramSource, Figure, Header, Look, Matrix, Note, Panel, PanelPriority, Row, Step, Tile,
+    Transit, names,
 };
 use crate::time::MILLISECOND;
 use crate::{Argument, Key, NodeId, Role, RuleFired, SortedMap, StateMachine, Tick, Tone, tr};
@@ -117,6 +118,7 @@ impl DiagramSource<'_> {
         let nodes = self.nodes().map(|node| (node, String::new())).collect();
         let lanes = self.lanes(nodes, latest, span_roles);
         Panel::new("messages", tr!(self, "Latest messages").to_owned(), lanes)
+            .priority(PanelPriority::Redundant)
     }
 
     /// The `leases` panel, for leases of the given duration.

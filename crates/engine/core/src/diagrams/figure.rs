@@ -1,7 +1,7 @@
 //! The kinds of figure, and the elements that they share.
 
 use super::{Lanes, Matrix, PositionRing, Transit};
-use crate::{Chart, NodeId, RequestId, Tick, Tone};
+use crate::{Chart, Compartment, NodeId, RequestId, Tick, Tone};
 
 /// A titled figure.
 #[derive(Clone, Debug)]
@@ -25,6 +25,23 @@ pub struct Panel {
     /// The time at which the content changes without an event; see
     /// [`DiagramSource::timed`](super::DiagramSource::timed).
     pub expiry: Tick,
+    /// The panel's place beside the cluster view.
+    pub priority: PanelPriority,
+    /// The client request that the whole panel concerns, and whose color it takes in free play.
+    pub request: Option<RequestId>,
+}
+
+/// What a panel adds to the cluster view, which decides its place in the side panel.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum PanelPriority {
+    /// It replaces the main table, unless it would be too small there.
+    Main,
+    /// It follows the main table, without the parts that the cluster view shows.
+    High,
+    /// It keeps its place in the protocol's order.
+    Normal,
+    /// It repeats the cluster view and the space-time diagram, so the side panel omits it.
+    Redundant,
 }
 
 impl Panel {
@@ -41,7 +58,15 @@ impl Panel {
             footnote: String::new(),
             phases: Vec::new(),
             expiry: Tick::MAX,
+            priority: PanelPriority::Normal,
+            request: None,
         }
+    }
+
+    /// Sets the priority.
+    #[must_use]
+    pub fn priority(self, priority: PanelPriority) -> Self {
+        Self { priority, ..self }
     }
 
     /// Sets the note.
@@ -149,6 +174,8 @@ pub struct Tile {
     pub is_conflicting: bool,
     /// The client request that the tile shows. It tells apart tiles with equal operations.
     pub request: Option<RequestId>,
+    /// The state of an epidemic that the tile shows, whose color it takes in free play.
+    pub compartment: Option<Compartment>,
 }
 
 impl Tile {
@@ -225,7 +252,7 @@ pub struct NamedSet {
 /// A logical ring.
 #[derive(Clone, Debug)]
 pub struct Ring {
-    /// The members, in ring order.
+    /// The members, in ring order. Without any, only the token's fields are drawn.
     pub members: Vec<NodeId>,
     /// False while the ring is forming.
     pub is_installed: bool,
@@ -361,6 +388,8 @@ pub struct Plot {
     pub axis_names: Option<[String; 2]>,
     /// Replaces the names of the series in the same way.
     pub series_names: Vec<String>,
+    /// The state of an epidemic that each series counts, whose color it takes in free play.
+    pub compartments: Vec<Compartment>,
 }
 
 impl Plot {
@@ -377,6 +406,7 @@ impl Plot {
             intervals: Vec::new(),
             axis_names: None,
             series_names: Vec::new(),
+            compartments: Vec::new(),
         }
     }
 }
@@ -443,6 +473,8 @@ pub struct Stage {
     pub note: String,
     /// The status.
     pub progress: Progress,
+    /// The color while the stage is in progress.
+    pub tone: Tone,
     /// The nodes in this stage, if the nodes are in different stages.
     pub members: Vec<NodeId>,
 }
@@ -479,8 +511,19 @@ impl Figure {
             if members.len() == positions.len() {
                 members.clear();
             }
-            Stage { id: id.to_owned(), name, note, progress, members }
+            Stage { id: id.to_owned(), name, note, progress, tone: Tone::Leader, members }
         });
         Self::Phases(stages.collect())
+    }
+
+    /// Gives each of the phases the color that its nodes have in the cluster view.
+    #[must_use]
+    pub fn with_tones(mut self, tones: &[Tone]) -> Self {
+        if let Self::Phases(stages) = &mut self {
+            for (stage, tone) in stages.iter_mut().zip(tones) {
+                stage.tone = *tone;
+            }
+        }
+        self
     }
 }

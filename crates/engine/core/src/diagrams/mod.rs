@@ -22,8 +22,8 @@ mod time;
 pub use common_panels::{LeaseState, ReadNote};
 pub use figure::{
     Arrow, Band, Bar, CHIP_DELIMITERS, Candidate, Comparison, Field, Figure, Interval, Look,
-    Marker, Milestone, NamedSet, Panel, Plot, Progress, Ring, Sets, Span, Stage, Tile, Token, Tree,
-    chip,
+    Marker, Milestone, NamedSet, Panel, PanelPriority, Plot, Progress, Ring, Sets, Span, Stage,
+    Tile, Token, Tree, chip,
 };
 pub use lanes::{Cut, Lane, LaneEvent, Lanes};
 pub use logs::{LogTail, LogWords, LoggedEntry, log_panel};

@@ -5,8 +5,8 @@ use super::{
     Step, Tile, Transit,
 };
 use crate::{
-    AnyCluster, Cluster, CompactSort, Language, Message, Meta, NodeId, Phrase, Protocol, Role,
-    Status, Tick, TimerCode, Tone, tr,
+    AnyCluster, Cluster, CompactSort, Language, Message, Meta, NodeId, Phrase, Propagation,
+    Protocol, Role, Status, Tick, TimerCode, Tone, tr,
 };
 
 /// The state and recent past of a run.
@@ -23,6 +23,8 @@ pub struct DiagramSource<'a> {
     pub steps: Vec<&'a Step>,
     /// The messages in flight between nodes.
     pub in_flight: Vec<Transit>,
+    /// The spread of the latest update, if the protocol is an epidemic.
+    pub propagation: Option<&'a dyn Propagation>,
     /// Returns a node's local time.
     pub clock: &'a dyn Fn(NodeId) -> Tick,
     /// Returns the remaining time of a running timer.

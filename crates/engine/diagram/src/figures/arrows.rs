@@ -196,7 +196,7 @@ impl Canvas<'_> {
     /// Draws the line of a message.
     pub(super) fn route(&mut self, route: &Route<'_>) {
         let Route { arrow, from, to, reach, .. } = *route;
-        let tone = class::tone(arrow.tone);
+        let tone = self.arrow_class(arrow);
         let tip = route.at(reach);
         let bend = route.bend.unwrap_or(from);
         let behind = from.lerp(bend, reach);
@@ -222,7 +222,7 @@ impl Canvas<'_> {
         }
         let end = route.end();
         self.placement.avoid(&route.points(0.0, 1.0));
-        self.shapes.extend(lines.shapes("fig-stroke"));
+        self.shapes.extend(lines.colored_shapes("fig-stroke", tone));
         let (id, description) = (self.arrow_id(&arrow.transit), self.describe(arrow));
         self.describe_from(start, &id, &description);
         let bounds = enclosing(disc(from, 1.0), disc(end, 1.0));
@@ -390,7 +390,12 @@ impl Canvas<'_> {
         let halo = if self.scene.options.selection == target { "fig-selection" } else { "fig-hit" };
         let shape = Shape::group(if is_moving { "fig-message" } else { "fig-label" })
             .with(Shape::rect(halo, bounds.expanded(HALO), PILL_HEIGHT / 2.0 + HALO))
-            .with_all(pill.shapes(self.run.language, arrow.tone, arrow.transit.fate));
+            .with_all(pill.shapes(
+                self.run.language,
+                arrow.tone,
+                self.arrow_color(arrow),
+                arrow.transit.fate,
+            ));
         // A highlight's outline needs room too.
         self.placement.block(bounds.expanded(HALO * f64::from(self.is_arrow_marked(arrow))));
         let name = plain(&self.describe(arrow));

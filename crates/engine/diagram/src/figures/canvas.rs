@@ -41,6 +41,8 @@ pub(crate) struct Canvas<'a> {
     pub(super) bottom: Option<f64>,
     /// True if space is so short that explanations are omitted.
     pub(super) is_compact: bool,
+    /// True if a figure whose content determines the height should be low.
+    pub(super) is_dense: bool,
     pub(super) shapes: Vec<Shape>,
     /// The shapes that move, which are painted last and may cover text.
     pub(super) moving: Vec<Shape>,
@@ -68,6 +70,7 @@ impl<'a> Canvas<'a> {
             y: 0.0,
             bottom: None,
             is_compact: false,
+            is_dense: false,
             shapes: Vec::new(),
             moving: Vec::new(),
             description: Vec::new(),
@@ -93,6 +96,11 @@ impl<'a> Canvas<'a> {
     pub(super) fn share(&self, reserved: f64, count: usize, [min, natural, max]: [f64; 3]) -> f64 {
         let part = |bottom: f64| (bottom - self.y - reserved) / count.max(1) as f64;
         self.bottom.map_or(natural, |bottom| part(bottom).min(max).max(min))
+    }
+
+    /// Like [`Self::share`], for a height at whose minimum nothing is omitted.
+    pub(super) fn stretch(&self, reserved: f64, count: usize, heights: [f64; 3]) -> f64 {
+        if self.is_dense { heights[0] } else { self.share(reserved, count, heights) }
     }
 
     /// True if a highlight includes the element.

@@ -8,6 +8,7 @@ use quorate_core::{Axis, Chart, Tick, Tone, tr};
 
 use super::callout::{around, hue};
 use super::canvas::{Canvas, area, plain};
+use super::colors::colored;
 use super::elements::{disc, full_text, tone_of};
 use super::lanes::SpanBox;
 use crate::graphics::marks::enclosing;
@@ -47,15 +48,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
     let has_margin = canvas.width >= 560.0 && !plot.bands.is_empty();
     let left = if has_margin { 124.0 } else { 40.0 };
     let band_pitch = if has_margin { 38.0 } else { 42.0 };
-    let names: Vec<_> = chart
-        .series
-        .iter()
-        .enumerate()
-        .map(|(index, it)| {
-            plot.series_names.get(index).cloned().unwrap_or_else(|| it.name.render(language))
-        })
+    let mut names: Vec<_> = chart.series.iter().map(|it| it.name.render(language)).collect();
+    names.iter_mut().zip(&plot.series_names).for_each(|(name, own)| name.clone_from(own));
+    let colors: Vec<_> = (0..chart.series.len())
+        .map(|index| canvas.compartment_color(plot.compartments.get(index).copied()))
         .collect();
-    let classes = chart.series.iter().map(|it| format!("fig-series {}", class::group(it.group)));
+    let classes = chart.series.iter().zip(&colors);
+    let classes = classes
+        .map(|(it, color)| colored(&format!("fig-series {}", class::group(it.group)), *color));
     let legend: Vec<_> =
         classes.zip(names.iter().map(String::as_str)).filter(|_| names.len() > 1).collect();
     let top = canvas.y;
@@ -64,7 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
         + band_pitch * plot.bands.len() as f64
         + canvas.height_of(&|it| it.swatches(&legend, 0.1));
     let min = if canvas.is_compact { 50.0 } else { 90.0 };
-    let height = canvas.share(below, 1, [min, (canvas.width * 0.35).clamp(130.0, 250.0), 520.0]);
+    let height = canvas.stretch(below, 1, [min, (canvas.width * 0.35).clamp(130.0, 250.0), 520.0]);
     let bounds = area(left, canvas.y, canvas.width - left - 8.0, height);
     let frame = Frame { chart, bounds };
     let mut layout =
@@ -90,8 +90,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
     for bar in &plot.bars {
         draw_bar(canvas, &frame, bar);
     }
-    for index in 0..chart.series.len() {
-        draw_series(canvas, &frame, &layout, index, index == 0 && is_shaded);
+    for (index, color) in colors.into_iter().enumerate() {
+        draw_series(canvas, &frame, &layout, index, color, index == 0 && is_shaded);
     }
     canvas.y = bounds.bottom + AXIS_HEIGHT;
     draw_bands(canvas, plot, &frame, has_margin, band_pitch);
@@ -312,6 +312,7 @@ fn draw_series(
     frame: &Frame<'_>,
     layout: &crate::Plot,
     index: usize,
+    color: Option<&str>,
     is_shaded: bool,
 ) {
     let series = &frame.chart.series[index];
@@ -323,7 +324,7 @@ fn draw_series(
     let description = tr!(canvas.run, "{name}: highest point shown {max}, last point shown {last}");
     let id = format!("series-{index}");
     let start = canvas.shapes.len();
-    let tint = class::group(series.group);
+    let tint = colored(class::group(series.group), color);
     if let Some(line) = layout.lines.iter().find(|it| it.series == index) {
         canvas.avoid_when_still(&Vec::from_iter(points.iter().map(|it| it.at)));
         if is_shaded {
@@ -334,7 +335,7 @@ fn draw_series(
             canvas.path("mark-stroke", &line.path);
         }
     }
-    canvas.shapes.extend(layout.series_shapes(index, ["fig-series", "fig-dot"]));
+    canvas.shapes.extend(layout.series_shapes(index, [&colored("fig-series", color), "fig-dot"]));
     // The whole curve is traced above, so the mark only adds the number.
     let middle = points.iter().find(|it| it.at.x >= bounds.center().x).unwrap_or(&points[0]).at;
     canvas.name(&id, bounds, Outline::Line(middle, middle), &description);

@@ -4,6 +4,7 @@ use quorate_core::diagrams::{Candidate, Comparison, Look, Tile};
 use quorate_core::{Tone, tr};
 
 use super::canvas::{Canvas, area};
+use super::colors::colored;
 use super::elements::{box_class, narrowed, tone_of};
 use crate::graphics::pen::Pen;
 use crate::{Area, Outline, Point};
@@ -95,7 +96,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
     // A panel's own legend says more precisely what a check mark means.
     let has_key = canvas.panel.legend.is_empty() && !canvas.is_compact && has_winner;
     let footer = 22.0 * (f64::from(omitted > 0) + f64::from(has_key));
-    let pitch = canvas.share(gap + footer, shown.len(), [min, 38.0, 64.0]);
+    let pitch = canvas.stretch(gap + footer, shown.len(), [min, 38.0, 64.0]);
     let size = if pitch >= 44.0 && scale > 1.25 && !wraps { 15.0 } else { 13.0 };
     let decides = |column| deciding_field.is_some_and(|field| field + 1 == column);
     for (column, heading) in headings.iter().enumerate() {
@@ -197,7 +198,7 @@ fn draw_candidate(
         canvas.name(&alias, row, Outline::Box, &description);
         if candidate.wins {
             canvas.name("winner", row, Outline::Box, &description);
-            canvas.rect("fig-winner", row, 7.0);
+            canvas.rect(&colored("fig-winner", canvas.panel_color()), row, 7.0);
             canvas.check_mark(Point::new(row.right - 13.0, y));
         }
         if let Some(node) = candidate.node {

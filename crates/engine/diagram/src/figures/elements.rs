@@ -2,11 +2,10 @@
 
 use quorate_core::diagrams::{Look, Tile};
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{NodeId, Role, Service, Status, Tone, tr};
+use quorate_core::{NodeId, Role, Status, Tone, tr};
 
 use super::canvas::{Canvas, area};
-use crate::cluster::contest::is_issued;
-use crate::cluster::emphasis::holds_request;
+use super::colors::colored;
 use crate::graphics::pen::Pen;
 use crate::{Area, Outline, Point, Selection, Shape, Size, class};
 
@@ -70,16 +69,8 @@ impl Canvas<'_> {
         let meaning = self.panel.legend.iter().find(|it| has_same_meaning(it.0, tile.look));
         let meaning = meaning.map(|(_, meaning)| format!(" ({meaning})")).unwrap_or_default();
         self.element(id, bounds, &format!("{context}: {}{meaning}", full_text(tile)), |canvas| {
-            let mut class = box_class(tile.look);
-            let own = canvas.scene.options.request;
-            if let Some(request) = tile.request.filter(|it| own.is_some() && is_issued(*it))
-                && canvas.run.meta.service == Service::SingleDecision
-            {
-                class = format!("{class} {}", class::contender(request.client));
-            } else if holds_request(own, tile.request, &tile.text) {
-                class = format!("{class} {}", class::OWN);
-            }
-            canvas.rect(&class, bounds, 7.0);
+            let color = canvas.tile_color(tile);
+            canvas.rect(&colored(&box_class(tile.look), color), bounds, 7.0);
             if tile.is_conflicting && !canvas.run.record.violators.is_empty() {
                 canvas.rect("fig-violation", bounds.expanded(1.0), 8.0);
             }
@@ -99,8 +90,11 @@ impl Canvas<'_> {
             let size = if bounds.height() >= 54.0 && bounds.width() >= 110.0 { 15.0 } else { 13.0 };
             let pen = match tile.look {
                 Look::Quiet | Look::Empty => Pen::regular(size).dim(),
+                Look::Bare => Pen::bold(size).colored(color),
                 Look::Committed(_) | Look::Uncommitted(_) => Pen::regular(size),
-                Look::Pending(tone) if tone != Tone::Neutral => Pen::bold(size).toned(tone),
+                Look::Pending(tone) if tone != Tone::Neutral => {
+                    Pen::bold(size).toned(tone).colored(color)
+                }
                 _ => Pen::bold(size),
             };
             let text = if canvas.uses_symbol(tile, bounds) { &tile.symbol } else { &tile.text };
@@ -236,7 +230,8 @@ impl Canvas<'_> {
         let height = 19.0 * (parts[0].1.len() + parts[1].1.len()) as f64 + 2.0 * padding;
         let bounds = area(0.0, self.y + padding + 2.0, self.width, height);
         self.element(id, bounds, &full_text(tile), |canvas| {
-            canvas.rect(&box_class(tile.look), bounds, 8.0);
+            let color = canvas.panel_color().filter(|_| tile.look == Look::Solid(Tone::Leader));
+            canvas.rect(&colored(&box_class(tile.look), color), bounds, 8.0);
             let mut at = Point::new(bounds.center().x, bounds.top + padding + 9.5);
             for (pen, lines) in parts {
                 for line in lines {
@@ -249,8 +244,11 @@ impl Canvas<'_> {
     }
 
     pub(super) fn legend(&mut self, entries: &[(Look, String)]) {
-        let entries: Vec<_> =
-            entries.iter().map(|(look, text)| (box_class(*look), text.as_str())).collect();
+        let class = |look| {
+            let panel = self.panel_color().filter(|_| look == Look::Solid(Tone::Leader));
+            colored(&box_class(look), self.legend_color(look).or(panel))
+        };
+        let entries: Vec<_> = entries.iter().map(|it| (class(it.0), it.1.as_str())).collect();
         self.swatches(&entries, 13.0);
     }
 

@@ -1,6 +1,8 @@
 //! Fits one panel into a place: the table beside the cluster view, or a panel as the main view.
 
-use quorate_core::diagrams::{Describe, DiagramSource, Figure, Header, Look, Matrix, Panel, Tile};
+use quorate_core::diagrams::{
+    Describe, DiagramSource, Figure, Header, Look, Matrix, Panel, PanelPriority, Tile,
+};
 use quorate_simulator::Timeline;
 
 use super::canvas::Scene;
@@ -18,9 +20,16 @@ const ENTRIES_MAX: usize = 8;
 const UNSCALED_SIZE: Size = Size::new(440.0, 340.0);
 /// The same for a main view, which needs the space for its figure rather than for larger text.
 const UNSCALED_VIEW_SIZE: Size = Size::new(700.0, 460.0);
+/// Two trees need this width, and the height that the table of this many nodes has.
+const TREES_WIDTH_MIN: f64 = 440.0;
+const TREES_NODES_MIN: usize = 4;
 
-/// The index of the first matrix that lists every node, or else of the best substitute.
-pub(super) fn position(panels: &[Panel], run: &DiagramSource<'_>) -> Option<usize> {
+/// The index of the panel that the protocol prefers, or else of the first matrix that lists every
+/// node, or of the best substitute.
+pub(super) fn position(panels: &[Panel], run: &DiagramSource<'_>, width: f64) -> Option<usize> {
+    let has_room = width >= TREES_WIDTH_MIN && run.state.processes.len() >= TREES_NODES_MIN;
+    let fits = |panel: &Panel| has_room || !matches!(panel.figure, Figure::Tree(_));
+    let preferred = panels.iter().position(|it| it.priority == PanelPriority::Main && fits(it));
     let rank = |panel: &Panel| match &panel.figure {
         Figure::Matrix(matrix) => {
             let headers = || matrix.rows.iter().map(|row| &row.header).chain(&matrix.columns);
@@ -28,7 +37,7 @@ pub(super) fn position(panels: &[Panel], run: &DiagramSource<'_>) -> Option<usiz
         }
         _ => 2 + u8::from(is_band(panel)),
     };
-    (0..panels.len()).min_by_key(|index| rank(&panels[*index]))
+    preferred.or_else(|| (0..panels.len()).min_by_key(|index| rank(&panels[*index])))
 }
 
 impl ProtocolDiagram {
@@ -93,7 +102,7 @@ impl ProtocolDiagram {
             };
             let mut panels = describe(run);
             let wanted = panels.iter().position(|panel| is_wanted(&panel.id));
-            if let Some(index) = wanted.or_else(|| position(&panels, run)) {
+            if let Some(index) = wanted.or_else(|| position(&panels, run, width)) {
                 let panel = &mut panels[index];
                 if let Figure::Matrix(matrix) = &mut panel.figure
                     && wanted.is_none()

@@ -269,7 +269,7 @@ fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64
     let boxes = rows.len() - lines;
     let needed = reserved + fixed + natural * boxes as f64;
     let growth = canvas.share(needed, rows.len(), [0.0, 0.0, LINE_GROWTH_MAX]);
-    let pitch = canvas.share(
+    let pitch = canvas.stretch(
         reserved + fixed + growth * lines as f64,
         boxes,
         [
@@ -296,7 +296,10 @@ fn draw_groups(canvas: &mut Canvas<'_>, grid: &Grid) {
     let mut first = 0;
     let y = canvas.y + 8.0;
     let groups = grid.columns.chunk_by(|one, other| one.1.group == other.1.group);
-    for (group, tone) in groups.zip([Tone::Leader, Tone::Request].into_iter().cycle()) {
+    // Beside the cluster view, a color would suggest an epoch or a ring that has it there.
+    let is_neutral = canvas.scene.options.shows_facts;
+    let tones = if is_neutral { [Tone::Neutral; 2] } else { [Tone::Leader, Tone::Request] };
+    for (group, tone) in groups.zip(tones.into_iter().cycle()) {
         let left = grid.edges[first] + 4.0;
         first += group.len();
         let right = grid.edges[first] - 4.0;
@@ -434,7 +437,7 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
     };
     let text = full_text(caption);
     canvas.element(&format!("{}/outcome", header.id), bounds, &text, |canvas| {
-        let pen = HEADING.toned(tone_of(caption.look)).start();
+        let pen = canvas.caption_pen(HEADING, caption).start();
         let inner = Area { left: bounds.left + 4.0, ..bounds };
         if lines.is_empty() {
             canvas.block(pen, inner, &caption.text, &caption.note);
@@ -445,17 +448,19 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
 }
 
 fn draw_row_set(canvas: &mut Canvas<'_>, grid: &Grid, row: &Row, band: Area) {
-    let tone = row.caption.as_ref().map_or(Tone::Neutral, |caption| tone_of(caption.look));
+    let pen =
+        row.caption.as_ref().map_or(Pen::LABEL.dim(), |it| canvas.caption_pen(Pen::LABEL, it));
     let members: Vec<_> =
         (0..grid.columns.len()).filter(|it| row.set.contains(&grid.columns[*it].1.id)).collect();
     let margin = (band.height() / 14.0).min(4.5);
-    let outlines = draw_set(canvas, &members, tone, &|it| grid.cell(it, band).expanded(margin));
+    let outlines =
+        draw_set(canvas, &members, pen.class, &|it| grid.cell(it, band).expanded(margin));
     let Some(first) = outlines.first() else { return };
     let id = format!("{}/set", row.header.id);
     let description = format!("{} ({})", row.set_name, row.set.join(", "));
     if shows_set_name(canvas, row) {
         let x = first.left + 16.0 + canvas.measure(Pen::LABEL, &row.set_name) / 2.0;
-        canvas.label(Pen::LABEL.toned(tone), &[Point::new(x, first.top - 13.0)], &row.set_name);
+        canvas.label(pen, &[Point::new(x, first.top - 13.0)], &row.set_name);
         canvas.description.push(plain(&description));
     }
     for outline in outlines {
@@ -481,9 +486,9 @@ fn draw_column_set(
     let members: Vec<_> =
         (0..lines.len()).filter(|it| set.rows.contains(&lines[*it].1.id)).collect();
     let description = format!("{} ({})", full_text(&set.label), set.rows.join(", "));
-    for outline in
-        draw_set(canvas, &members, tone, &|it| grid.cell(column, bands[it]).expanded(3.0))
-    {
+    for outline in draw_set(canvas, &members, class::tone(tone), &|it| {
+        grid.cell(column, bands[it]).expanded(3.0)
+    }) {
         canvas.name(&format!("column/{}/set", set.column), outline, Outline::Box, &description);
     }
     let x = grid.edges[column].midpoint(grid.edges[column + 1]);
@@ -495,15 +500,14 @@ fn draw_column_set(
 pub(super) fn draw_set(
     canvas: &mut Canvas<'_>,
     members: &[usize],
-    tone: Tone,
+    color: &str,
     bounds: &dyn Fn(usize) -> Area,
 ) -> Vec<Area> {
-    let tone = class::tone(tone);
     let runs = members.chunk_by(|one, other| one + 1 == *other);
     let outlines: Vec<_> =
         runs.map(|it| enclosing(bounds(it[0]), bounds(it[it.len() - 1]))).collect();
     for outline in &outlines {
-        canvas.rect(&format!("fig-set {tone}"), *outline, 10.0);
+        canvas.rect(&format!("fig-set {color}"), *outline, 10.0);
     }
     for (one, other) in outlines.iter().zip(outlines.iter().skip(1)) {
         let [from, to] = if other.left > one.left {
@@ -511,7 +515,7 @@ pub(super) fn draw_set(
         } else {
             [one.bottom - 10.0, other.top + 10.0].map(|y| Point::new(one.right, y))
         };
-        canvas.line(&format!("fig-stroke is-thick {tone}"), from, to);
+        canvas.line(&format!("fig-stroke is-thick {color}"), from, to);
     }
     outlines
 }

@@ -10,6 +10,7 @@ mod cache;
 mod callout;
 mod canvas;
 mod chart;
+mod colors;
 mod comparison;
 mod demand;
 mod divider;
@@ -27,6 +28,7 @@ mod position_ring;
 mod ring;
 mod ring_scale;
 mod sets;
+mod side_panel;
 mod source;
 mod stack;
 mod text;
@@ -64,8 +66,6 @@ pub struct ProtocolDiagramOptions {
     pub animates: bool,
     /// The panels to draw.
     pub panels: PanelChoice,
-    /// True if [`ProtocolDiagram::main_table`] is shown separately, and counts as the first panel.
-    pub omits_table: bool,
     /// The user's latest request, which has its own color.
     pub request: Option<Command>,
 }
@@ -89,7 +89,6 @@ impl Default for ProtocolDiagramOptions {
             selection: Selection::Nothing,
             animates: true,
             panels: PanelChoice::All,
-            omits_table: false,
             request: None,
         }
     }
@@ -137,40 +136,43 @@ impl ProtocolDiagram {
         places: &mut PanelPlaces,
     ) -> Self {
         let ProtocolDiagramOptions { language, selection, animates, request, .. } = options;
+        let size = Size::new(options.width, 0.0);
         let shared =
-            LessonPictureOptions { language, selection, animates, request, ..Default::default() };
+            LessonPictureOptions { size, language, selection, animates, request, ..<_>::default() };
         source::read(world, record, now, &shared, |run| {
             let is_large = world.processes().len() > NODES_MAX;
-            let mut panels =
-                if is_large { vec![large_cluster::states(run)] } else { describe(run) };
-            let table = options.omits_table.then(|| main_table::position(&panels, run)).flatten();
-            let few = 3 - usize::from(table.map(|index| panels.remove(index)).is_some());
-            let matrix = panels.iter().find(|it| matches!(it.figure, Figure::Matrix(_)));
-            let has_many_panels = panels.len() > few;
-            let wanted = match (options.panels, matrix) {
-                (PanelChoice::FirstThree, _) if has_many_panels => &panels[..few],
-                (PanelChoice::Matrix, Some(matrix)) => std::slice::from_ref(matrix),
-                _ => &panels[..],
-            };
-            let width = options.width.clamp(UNSCALED_WIDTHS.0, UNSCALED_WIDTHS.1);
-            let violation = source::violation(world, run);
-            let mut sheet = Sheet { violation, is_flush: width < CARD_WIDTH, ..Sheet::default() };
-            let scene = Scene { run, options: &shared, has_traffic: false };
-            places.admit(wanted, &panels);
-            let height = places.draw(&mut sheet, scene, &panels, width);
-            let shape = Shape::root("protocol-diagram", Size::new(width, height))
-                .number("width", options.width)
-                .number("height", height * options.width / width)
-                .with_all(sheet.shapes);
-            let Sheet { description, targets, elements, .. } = sheet;
-            Self {
-                shape,
-                description,
-                targets,
-                elements,
-                has_many_panels,
-                expiry: run.time.expiry(),
-            }
+            let panels = if is_large { vec![large_cluster::states(run)] } else { describe(run) };
+            let sheet = Sheet { violation: source::violation(world, run), ..Sheet::default() };
+            Self::stacked(sheet, run, &shared, &panels, (options.panels, 3), places)
         })
+    }
+
+    /// Draws the chosen panels. [`PanelChoice::FirstThree`] takes the first `few`.
+    fn stacked(
+        mut sheet: Sheet,
+        run: &DiagramSource<'_>,
+        options: &LessonPictureOptions<'_>,
+        panels: &[Panel],
+        (choice, few): (PanelChoice, usize),
+        places: &mut PanelPlaces,
+    ) -> Self {
+        let matrix = panels.iter().find(|it| matches!(it.figure, Figure::Matrix(_)));
+        let has_many_panels = panels.len() > few;
+        let wanted = match (choice, matrix) {
+            (PanelChoice::FirstThree, _) if has_many_panels => &panels[..few],
+            (PanelChoice::Matrix, Some(matrix)) => std::slice::from_ref(matrix),
+            _ => panels,
+        };
+        let width = options.size.width.clamp(UNSCALED_WIDTHS.0, UNSCALED_WIDTHS.1);
+        sheet.is_flush = width < CARD_WIDTH;
+        places.admit(wanted, panels);
+        let scene = Scene { run, options, has_traffic: false };
+        let height = places.draw(&mut sheet, scene, panels, width);
+        let shape = Shape::root("protocol-diagram", Size::new(width, height))
+            .number("width", options.size.width)
+            .number("height", height * options.size.width / width)
+            .with_all(sheet.shapes);
+        let Sheet { description, targets, elements, .. } = sheet;
+        Self { shape, description, targets, elements, has_many_panels, expiry: run.time.expiry() }
     }
 }

@@ -34,6 +34,8 @@ pub(super) struct Sheet {
     pub(super) violation: Option<Tile>,
     /// True to separate panels with lines instead of drawing cards.
     pub(super) is_flush: bool,
+    /// True if growing panels take the least height at which they show everything.
+    pub(super) is_dense: bool,
 }
 
 impl Sheet {
@@ -84,6 +86,7 @@ impl Sheet {
         let violation = self.violation.take_if(|_| !is_band(panel));
         let padding = padding(frame.width());
         let mut canvas = Canvas::new(scene, panel, frame.width() - 2.0 * padding.x);
+        canvas.is_dense = self.is_dense;
         canvas.targets.clone_from(&self.targets);
         draw(&mut canvas, violation.as_ref(), false);
         let needed = canvas.y + 2.0 * padding.y;
@@ -236,6 +239,7 @@ fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>, is_bare: bool) {
     match &panel.figure {
         Figure::Matrix(data) => matrix::draw(canvas, data),
         Figure::Sets(data) => sets::draw(canvas, data),
+        Figure::Ring(data) if data.members.is_empty() => ring::draw_card(canvas, data),
         Figure::Ring(data) => ring::draw(canvas, data),
         Figure::PositionRing(data) => position_ring::draw(canvas, data),
         Figure::Lanes(data) => lanes::draw(canvas, data),

@@ -7,7 +7,7 @@ use super::canvas::{Canvas, area};
 use super::elements::{box_class, full_text, narrowed};
 use crate::graphics::number::polyline;
 use crate::graphics::pen::Pen;
-use crate::{Area, Point};
+use crate::{Area, Point, class};
 
 const CHAIN_MAX: usize = 15;
 const TIP: f64 = 9.0;
@@ -72,9 +72,10 @@ fn draw_stage(canvas: &mut Canvas<'_>, stage: &Stage, bounds: Area, notch: f64) 
         (left + notch, y),
     ];
     let run = canvas.run;
+    let fill = format!("fig-fill {}", canvas.panel_color().unwrap_or(class::tone(stage.tone)));
     let (class, pen, status) = match stage.progress {
         Progress::Done => ("fig-box is-plain", NAME, tr!(run, "done").to_owned()),
-        Progress::Current => ("fig-fill tone-lead", NAME.inverse(), tr!(run, "current").to_owned()),
+        Progress::Current => (&*fill, NAME.inverse(), tr!(run, "current").to_owned()),
         Progress::Ahead => ("fig-box is-absent", NAME.dim(), tr!(run, "not reached").to_owned()),
     };
     let detail = if stage.members.is_empty() {

@@ -48,6 +48,8 @@ const TRACKS_MAX: usize = 2;
 const PILL_TRAVEL: (f64, f64) = (0.45, 0.7);
 /// The height from which a field of the token also shows its meaning.
 const TWO_LINE_ROW: f64 = 35.0;
+/// The height of the token's card without a ring, which holds three fields of two lines.
+const LONE_CARD_HEIGHT: f64 = 144.0;
 
 struct Circle<'a> {
     members: &'a [NodeId],
@@ -77,6 +79,18 @@ impl Circle<'_> {
         let length = (self.turns(index + 1) - turns - 2.0 * clearance).max(0.001) * fraction;
         std::array::from_fn(|step| self.point(turns + clearance + length * step as f64 / 24.0))
     }
+}
+
+/// Draws only the token's card, which keeps its space while there is no token.
+pub(super) fn draw_card(canvas: &mut Canvas<'_>, ring: &Ring) {
+    let card = area(0.0, canvas.y, canvas.width, LONE_CARD_HEIGHT);
+    if let Some(token) = &ring.token {
+        draw_fields(canvas, card, token);
+    } else {
+        canvas.rect("fig-box is-absent", card, 10.0);
+        canvas.block(Pen::NOTE, card, tr!(canvas.run, "no token"), "");
+    }
+    canvas.y = card.bottom;
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {

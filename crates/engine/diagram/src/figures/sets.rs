@@ -8,7 +8,7 @@ use super::elements::disc;
 use super::matrix::draw_set;
 use crate::graphics::pen::Pen;
 use crate::graphics::pill::PILL_HEIGHT;
-use crate::{Area, Outline, Point, Size};
+use crate::{Area, Outline, Point, Size, class};
 
 const LABEL_HEIGHT: f64 = 32.0;
 
@@ -18,9 +18,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, Sets { members, sets }: &Sets) {
     let is_ownerless = !sets.is_empty() && sets.iter().all(|it| it.owner.is_none());
     // The members take the lower half of the height.
     let height = if is_ownerless {
-        2.0 * canvas.share(LABEL_HEIGHT + 16.0, 1, [85.0, 120.0, 170.0])
+        2.0 * canvas.stretch(LABEL_HEIGHT + 16.0, 1, [85.0, 120.0, 170.0])
     } else {
-        canvas.share(2.0 * LABEL_HEIGHT + 16.0, 1, [170.0, 290.0, 420.0])
+        canvas.stretch(2.0 * LABEL_HEIGHT + 16.0, 1, [170.0, 290.0, 420.0])
     };
     let pitch = (canvas.width / members.len().max(1) as f64).min(230.0);
     let left = (canvas.width - pitch * members.len() as f64) / 2.0;
@@ -37,7 +37,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, Sets { members, sets }: &Sets) {
         let shift = number as f64;
         let inside: Vec<_> =
             (0..members.len()).filter(|it| set.members.contains(&members[*it].0)).collect();
-        draw_set(canvas, &inside, set.tone, &|index| {
+        draw_set(canvas, &inside, class::tone(set.tone), &|index| {
             let x = left + pitch * index as f64 + 5.0 * shift;
             area(x, top + 8.0 * shift, pitch - 5.0, bottom - top)
         });

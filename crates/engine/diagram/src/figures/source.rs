@@ -41,6 +41,7 @@ pub(super) fn read<T>(
         record,
         steps: record.steps(),
         in_flight,
+        propagation: world.history().and_then(|it| it.propagation()),
         clock: &|node| world.hosts()[node.index()].clock().read(time.now()),
         timer: &|node, code| {
             let mut timers = world.hosts()[node.index()].timers();

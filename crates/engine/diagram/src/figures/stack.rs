@@ -1,6 +1,6 @@
 //! Stacks the panels of a protocol's diagram in one or two columns.
 
-use quorate_core::diagrams::{Figure, Panel};
+use quorate_core::diagrams::{Figure, Panel, PanelPriority};
 
 use super::canvas::{Scene, area, plain};
 use super::panel::Sheet;
@@ -29,6 +29,7 @@ struct Place {
     id: String,
     title: String,
     kind: Kind,
+    priority: PanelPriority,
     height: f64,
 }
 
@@ -52,6 +53,17 @@ impl PanelPlaces {
         Self { places: Vec::new(), headroom: 0.0 }
     }
 
+    /// Frees the places below the leading bands if `best` outranks the first of them. Otherwise, a
+    /// panel that does not exist from the start would stay out of view.
+    pub(super) fn promote(&mut self, best: Option<&Panel>) {
+        let first = self.places.iter().position(|it| it.kind != Kind::Band);
+        if let Some((best, first)) = best.zip(first)
+            && best.priority < self.places[first].priority
+        {
+            self.places.truncate(first);
+        }
+    }
+
     /// Gives each wanted panel a place. At most one other place is kept, which bounds the cost of a
     /// frame.
     pub(super) fn admit(&mut self, wanted: &[Panel], all: &[Panel]) {
@@ -65,7 +77,8 @@ impl PanelPlaces {
                 Figure::Tree(_) => Kind::Tree,
                 _ => Kind::Other,
             };
-            let new = Place { id: panel.id.clone(), title: String::new(), kind, height: 0.0 };
+            let (id, priority) = (panel.id.clone(), panel.priority);
+            let new = Place { id, title: String::new(), kind, priority, height: 0.0 };
             let outside = |panels: &[Panel]| {
                 self.places.iter().rposition(|place| panels.iter().all(|it| it.id != place.id))
             };

@@ -13,7 +13,7 @@ use super::elements::disc;
 use super::matrix_fit::COMFORTABLE_COLUMNS;
 use crate::graphics::pen::Pen;
 use crate::graphics::pill::{PILL_HEIGHT, Pill};
-use crate::{Area, Point, Shape, Size, class};
+use crate::{Area, Point, Shape, Size};
 
 const TRACK_WIDTH: f64 = 128.0;
 const TRACK_WIDTH_MAX: f64 = 168.0;
@@ -216,7 +216,7 @@ fn draw_track(canvas: &mut Canvas<'_>, copies: &[Arrow], rows: &Rows, space: Are
         let head = route.to.translated(route.to.direction(from), END_CLEARANCE / 2.0);
         canvas.placement.block(disc(head, END_CLEARANCE / 2.0 + 2.0));
     }
-    let class = format!("fig-fill {}", class::tone(last.tone));
+    let class = format!("fig-fill {}", canvas.arrow_class(last));
     canvas.shapes.push(Shape::circle(&class, SENDER_RADIUS).at(from));
     canvas.placement.block(disc(from, END_CLEARANCE - 2.0));
     draw_heading(canvas, &last.transit, Point::new(x, rows.heading_y), space.width());

@@ -47,7 +47,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, trees: &[Tree]) {
     let listed = if is_wide { 0 } else { messages.len() };
     let reserved = CAPTION_HEIGHT * rows as f64 + 26.0 * listed as f64;
     let pitch =
-        canvas.share(reserved, rows * levels, [24.0, if is_wide { 62.0 } else { 38.0 }, 92.0]);
+        canvas.stretch(reserved, rows * levels, [24.0, if is_wide { 62.0 } else { 38.0 }, 92.0]);
     let top = canvas.y;
     for row in trees.chunks(per_row) {
         for (index, tree) in row.iter().enumerate() {
@@ -108,7 +108,8 @@ fn draw_message(
         let fits = canvas.measure(Pen::NOTE, &arrow.label) <= own.width();
         let text = if fits { &arrow.label } else { arrow.name };
         let at = |dy| Point::new(center.x, center.y + dy);
-        canvas.text(Pen::bold(13.0).toned(arrow.tone), at(-14.0), own.width(), text);
+        let pen = Pen::bold(13.0).toned(arrow.tone).colored(canvas.arrow_color(arrow));
+        canvas.text(pen, at(-14.0), own.width(), text);
         canvas.text(Pen::NOTE, at(14.0), own.width(), &arrow.details.join(", "));
     }
     canvas.name(&format!("level-{level}"), own, Outline::Box, &canvas.describe(arrow));

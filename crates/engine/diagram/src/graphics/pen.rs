@@ -55,6 +55,11 @@ impl Pen {
         }
     }
 
+    /// Replaces the tone with the class of another color, if there is one.
+    pub(crate) fn colored(self, color: Option<&'static str>) -> Self {
+        Self { class: color.unwrap_or(self.class), ..self }
+    }
+
     pub(crate) const fn dim(self) -> Self {
         self.toned(Tone::Neutral)
     }

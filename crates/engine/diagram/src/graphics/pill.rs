@@ -33,14 +33,22 @@ impl Pill {
         if self.details.is_empty() { Outline::Round } else { Outline::Box }
     }
 
-    pub(crate) fn shapes(&self, language: Language, tone: Tone, fate: Fate) -> Vec<Shape> {
+    /// `color` is a class that replaces the tone.
+    pub(crate) fn shapes(
+        &self,
+        language: Language,
+        tone: Tone,
+        color: Option<&'static str>,
+        fate: Fate,
+    ) -> Vec<Shape> {
+        let toned = Pen::LABEL.toned(tone).colored(color);
         let Self { text, details, bounds } = self;
         let (class, pen, detail) = match fate {
             Fate::InFlight => ("fig-fill", Pen::LABEL.inverse(), DETAIL.inverse()),
-            Fate::Delivered(_) => ("fig-pill", Pen::LABEL.toned(tone), DETAIL),
-            Fate::Lost => ("fig-pill is-dashed", Pen::LABEL.toned(tone), DETAIL),
+            Fate::Delivered(_) => ("fig-pill", toned, DETAIL),
+            Fate::Lost => ("fig-pill is-dashed", toned, DETAIL),
         };
-        let class = format!("{class} {}", class::tone(tone));
+        let class = format!("{class} {}", color.unwrap_or(class::tone(tone)));
         let mut shapes = vec![Shape::rect(&class, *bounds, PILL_HEIGHT / 2.0)];
         let mut at = bounds.center();
         at.y -= DETAIL_HEIGHT * details.len() as f64 / 2.0;

@@ -67,7 +67,7 @@ impl super::LaneChart {
                 placement.block(bounds);
                 let pill = Pill { text: text.clone(), details: Vec::new(), bounds };
                 let fate = if *is_lost { Fate::Lost } else { Fate::Delivered(0) };
-                Some(Shape::group("fig-label").with_all(pill.shapes(language, *tone, fate)))
+                Some(Shape::group("fig-label").with_all(pill.shapes(language, *tone, None, fate)))
             });
         labels.collect()
     }
@@ -102,7 +102,11 @@ impl MessageLines {
 
     /// Renders the lines with the given class, and their ends.
     pub(crate) fn shapes(&self, class: &str) -> [Shape; 2] {
-        let tone = class::tone(self.tone);
+        self.colored_shapes(class, class::tone(self.tone))
+    }
+
+    /// Like [`Self::shapes`], with the class of any color.
+    pub(crate) fn colored_shapes(&self, class: &str, tone: &str) -> [Shape; 2] {
         let (state, ends) = if self.lost { (" is-lost", "crosses") } else { ("", "arrowheads") };
         [
             Shape::path(&format!("{class} {tone}{state}"), &self.path),

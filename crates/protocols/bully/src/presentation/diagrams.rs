@@ -26,7 +26,11 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             Status::Normal(_) => (node, 2),
         })
     });
-    let phases = Figure::phases(stages, &positions.collect::<Vec<_>>());
+    let phases = Figure::phases(stages, &positions.collect::<Vec<_>>()).with_tones(&[
+        ELECTING.tone,
+        COORDINATOR.tone,
+        Tone::Neutral,
+    ]);
     let start = election_start(run);
     let messages = run.messages::<Message>().into_iter();
     let messages: Vec<_> = messages

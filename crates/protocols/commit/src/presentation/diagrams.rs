@@ -1,7 +1,7 @@
 //! The diagrams of the latest transaction: its phase, its messages and each site's state.
 
 use quorate_core::diagrams::{
-    DiagramSource, Figure, Header, LaneEvent, Look, Matrix, Panel, Row, Tile,
+    DiagramSource, Figure, Header, LaneEvent, Look, Matrix, Panel, PanelPriority, Row, Tile,
 };
 use quorate_core::{NodeId, NodeSet, SortedMap, Tone, majority, tr};
 
@@ -120,6 +120,7 @@ fn lanes<V: Variant>(run: &DiagramSource<'_>) -> Panel {
     }
     let all: Vec<_> = messages.iter().map(|(transit, _)| *transit).collect();
     Panel::new("messages", tr!(run, "Messages" as commit).to_owned(), lanes)
+        .priority(PanelPriority::Redundant)
         .count_messages(run, &all)
         .note(match query {
             Some(_) => tr!(run, "Only one query for the decision is drawn in full.").to_owned(),

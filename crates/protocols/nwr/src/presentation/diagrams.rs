@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{
     Arrow, Candidate, Comparison, DiagramSource, Figure, Header, Look, Matrix, NamedSet, Note,
-    Panel, Row, Sets, Step, Tile, names,
+    Panel, PanelPriority, Row, Sets, Step, Tile, names,
 };
 use quorate_core::text::format_duration;
 use quorate_core::{Command, Key, NodeId, NodeSet, Operation, RuleFired, Tone, tr};
@@ -122,8 +122,9 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let sets =
         Sets { members: nodes.iter().map(|node| (node, stored(run, node, key))).collect(), sets };
     let Settings { n, w, r, .. } = settings;
-    let mut panel =
-        Panel::new("replicas", tr!(run, "Replicas of {key}"), Figure::Sets(sets)).note(tr!(
+    let mut panel = Panel::new("replicas", tr!(run, "Replicas of {key}"), Figure::Sets(sets))
+        .priority(PanelPriority::High)
+        .note(tr!(
             run,
             "N = {count} replica. A write needs W = {w}, and a read needs R = {r}."
                 | "N = {count} replicas. A write needs W = {w}, and a read needs R = {r}.",

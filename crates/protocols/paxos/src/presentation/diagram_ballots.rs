@@ -4,9 +4,10 @@
 //! write, so a vote that a crash erased in the meantime never counts toward a quorum.
 
 use quorate_core::diagrams::{
-    DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, chip, names,
+    DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, PanelPriority, Row, Tile, Transit,
+    chip, names,
 };
-use quorate_core::{Command, NodeId, SortedMap, Tone, tr};
+use quorate_core::{Command, NodeId, RequestId, SortedMap, Tone, tr};
 
 use crate::basic::message::short_label;
 
@@ -27,6 +28,10 @@ pub(crate) enum Act {
 pub(crate) struct Ballot<'a> {
     /// The header of the ballot's row. Its node is the proposer.
     pub(crate) header: Header,
+    /// The request that the proposer works for, which gives the ballot its color.
+    pub(crate) request: Option<RequestId>,
+    /// Says that an acceptor voted for a value, in the words of the cluster view.
+    pub(crate) vote_text: fn(&DiagramSource<'_>, &str) -> String,
     pub(crate) quorum: usize,
     pub(crate) messages: &'a [(&'a Transit, Act)],
     /// The votes that are on the acceptors' disks.
@@ -116,16 +121,16 @@ impl Ballot<'_> {
                 Look::Pending(Tone::Leader)
             };
             let value = value_name(run, &vote);
-            let boxed = chip(&value);
-            let tile = Tile::new(look, tr!(run, "accepted {boxed}")).symbol(value);
+            let tile = Tile::new(look, (self.vote_text)(run, &chip(&value))).symbol(value);
             return Tile { request: Some(vote.id), ..tile };
         }
         if let Some((_, vote)) = self.cast_votes.iter().find(|&&(voter, _)| voter == node) {
             let value = value_name(run, vote);
-            let boxed = chip(&value);
-            return Tile::new(Look::Pending(Tone::Neutral), tr!(run, "accepted {boxed}"))
+            let text = (self.vote_text)(run, &chip(&value));
+            let tile = Tile::new(Look::Pending(Tone::Neutral), text)
                 .note(tr!(run, "not on disk").to_owned())
                 .symbol(format!("({value})"));
+            return Tile { request: Some(vote.id), ..tile };
         }
         let promise = self.messages.iter().find_map(|(transit, act)| match act {
             Act::Promise(report) if transit.from == node => Some(report),
@@ -140,7 +145,10 @@ impl Ballot<'_> {
             .filter(|(transit, _)| transit.fate == Fate::Lost)
             .map(|(transit, _)| run.arrow(transit).name);
         let lost = lost.map(|kind| tr!(run, "{kind} lost"));
-        let promised = |look| Tile::new(look, tr!(run, "promised").to_owned()).symbol("P");
+        let promised = |look| Tile {
+            request: self.request.filter(|_| look != Look::Quiet),
+            ..Tile::new(look, tr!(run, "promised").to_owned()).symbol("P")
+        };
         match (promise, self.rejections.iter().rfind(|&&(acceptor, _)| acceptor == node), lost) {
             (Some(_), Some((_, other)), _) if *other != self.header.id => {
                 promised(Look::Quiet).note(tr!(run, "then rejected").to_owned())
@@ -165,8 +173,8 @@ impl Ballot<'_> {
     fn outcome(&self, run: &DiagramSource<'_>, is_overtaken: bool) -> Outcome {
         let quorum = self.quorum;
         let tile = |tone, text, note| Tile::new(Look::Solid(tone), text).note(note);
-        if let Some((value, set)) = self.tally(run) {
-            let value = value_name(run, &value);
+        if let Some((command, set)) = self.tally(run) {
+            let value = value_name(run, &command);
             let count = set.len();
             let learners = names(&self.learners);
             let note = if self.learners.is_empty() {
@@ -180,7 +188,9 @@ impl Ballot<'_> {
                 (false, true) => (Tone::Leader, tr!(run, "{value} not chosen")),
             };
             let name = (count >= quorum).then(|| tr!(run, "Quorum that chose {value}"));
-            return Outcome { caption: tile(tone, text, note), set, name };
+            // A chosen value has the color of the nodes that learn it.
+            let request = (count < quorum && self.learners.is_empty()).then_some(command.id);
+            return Outcome { caption: Tile { request, ..tile(tone, text, note) }, set, name };
         }
         if is_overtaken {
             let note = tr!(run, "by a higher number").to_owned();
@@ -208,7 +218,8 @@ impl Ballot<'_> {
             tr!(run, "{count} promise received" | "{count} promises received")
         };
         let name = (count >= quorum).then(|| tr!(run, "Quorum that promised").to_owned());
-        Outcome { caption: tile(Tone::Leader, text, note), set, name }
+        let tone = if is_proposing { Tone::Leader } else { Tone::Request };
+        Outcome { caption: Tile { request: self.request, ..tile(tone, text, note) }, set, name }
     }
 
     /// The ballot's messages.
@@ -217,6 +228,7 @@ impl Ballot<'_> {
         let others = run.nodes().filter(|node| messages.iter().any(|transit| transit.to == *node));
         let nodes = self.header.node.into_iter().chain(others).map(|node| (node, String::new()));
         let panel = Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]));
+        let panel = Panel { request: self.request, ..panel.priority(PanelPriority::Redundant) };
         // A recovery round of Fast Paxos skips phase 1, which must not appear as completed.
         if self.messages.iter().any(|(_, act)| matches!(act, Act::Prepare)) {
             panel.phases(phases(run, Some(self)).figure)
@@ -238,18 +250,45 @@ pub(crate) fn phases(run: &DiagramSource<'_>, latest: Option<&Ballot<'_>>) -> Pa
         || tr!(run, "No proposal yet").to_owned(),
         |ballot| ballot.header.text.clone(),
     );
-    Panel::new("phases", title, Figure::phases(stages(run), position.as_slice()))
+    let request = latest.and_then(|ballot| ballot.request);
+    Panel { request, ..Panel::new("phases", title, stages(run, position)) }
 }
 
-/// The two phases of every Paxos variant.
-pub(crate) fn stages(run: &DiagramSource<'_>) -> Vec<(&'static str, String, String)> {
-    vec![
+/// The two phases of every Paxos variant. `position` is the proposer and the index of its phase.
+pub(crate) fn stages(run: &DiagramSource<'_>, position: Option<(NodeId, usize)>) -> Figure {
+    let stages = vec![
         (
             "prepare",
             tr!(run, "Phase 1: Prepare").to_owned(),
             tr!(run, "collect promises").to_owned(),
         ),
         ("accept", tr!(run, "Phase 2: Accept").to_owned(), tr!(run, "collect votes").to_owned()),
+    ];
+    Figure::phases(stages, position.as_slice()).with_tones(&[Tone::Request, Tone::Leader])
+}
+
+/// The rows of each acceptor's promise and vote.
+fn state_rows(
+    run: &DiagramSource<'_>,
+    acceptors: &[AcceptorState],
+    ballots: &[Ballot<'_>],
+) -> Vec<Row> {
+    let promises = acceptors.iter().map(|acceptor| {
+        let ballot = ballots.iter().find(|it| acceptor.promised.as_ref() == Some(&it.header.id));
+        let request = ballot.and_then(|it| it.request);
+        Tile { request, ..Tile::new(Look::Bare, names(&acceptor.promised)) }
+    });
+    let votes = acceptors.iter().map(|acceptor| match &acceptor.accepted {
+        Some(vote) => Tile {
+            request: Some(vote.1.id),
+            ..Tile::new(Look::Bare, vote_name(run, vote)).symbol(value_name(run, &vote.1))
+        },
+        None => Tile::new(Look::Bare, "–"),
+    });
+    let header = |id, name: &str| Header::new(id, String::new()).note(name.to_owned());
+    vec![
+        Row::new(header("promised", tr!(run, "Promised" as ballot_row)), promises),
+        Row::new(header("accepted", tr!(run, "Accepted" as ballot_row)), votes),
     ]
 }
 
@@ -259,24 +298,7 @@ pub(crate) fn table(
     acceptors: &[AcceptorState],
     ballots: &[Ballot<'_>],
 ) -> Figure {
-    let promises =
-        acceptors.iter().map(|acceptor| Tile::new(Look::Bare, names(&acceptor.promised)));
-    let votes = acceptors.iter().map(|acceptor| match &acceptor.accepted {
-        Some(vote) => Tile::new(Look::Bare, vote_name(run, vote)).symbol(value_name(run, &vote.1)),
-        None => Tile::new(Look::Bare, "–"),
-    });
-    let mut rows = vec![
-        Row::new(
-            Header::new("promised", String::new())
-                .note(tr!(run, "Promised" as ballot_row).to_owned()),
-            promises,
-        ),
-        Row::new(
-            Header::new("accepted", String::new())
-                .note(tr!(run, "Accepted" as ballot_row).to_owned()),
-            votes,
-        ),
-    ];
+    let mut rows = state_rows(run, acceptors, ballots);
     let chosen: Vec<_> = ballots.iter().map(|ballot| ballot.chosen(run)).collect();
     for (index, (ballot, value)) in ballots.iter().zip(&chosen).enumerate() {
         let is_first_choice = value.is_some() && !chosen[..index].contains(value);

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step, Tile, names,
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, PanelPriority, Step, Tile,
+    names,
 };
 use quorate_core::{Argument, NodeId, RuleFired, TimerKind, Tone, tr};
 
@@ -88,6 +89,7 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
         tr!(run, "Votes for {candidate} in term {term}")
     };
     let panel = Panel::new("votes", title, Figure::Comparison(comparison))
+        .priority(PanelPriority::High)
         .key(Look::Solid(Tone::Leader), tr!(run, "✓ vote counted").to_owned())
         .note(tr!(run, "Voters compare last log entries: term, then index.").to_owned());
     if !latest.fired.is(&rules::WINS_ELECTION) {

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    DiagramSource, Field, Figure, Header, Look, Note, Panel, Ring, Step, Tile, Token, names,
+    DiagramSource, Field, Figure, Header, Look, Note, Panel, PanelPriority, Ring, Step, Tile,
+    Token, names,
 };
 use quorate_core::{Argument, NodeId, NodeSet, RuleFired, SortedMap, Tone, tr};
 
-use super::{diagram_membership, rules};
+use super::{diagram_membership, rules, view};
 use crate::message::{Content, Message, RegularMessage, RingId};
 use crate::state::{Phase, Totem};
 
@@ -128,7 +129,8 @@ fn phases(run: &DiagramSource<'_>, nodes: &[&Totem], members: NodeSet) -> Figure
             Phase::Recovery(_) => (node.me, 2),
             Phase::Operational => (node.me, 3),
         });
-    Figure::phases(stages, &positions.collect::<Vec<_>>())
+    let roles = [&view::GATHER, &view::COMMIT, &view::RECOVERY, &view::OPERATIONAL];
+    Figure::phases(stages, &positions.collect::<Vec<_>>()).with_tones(&roles.map(|it| it.tone))
 }
 
 fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem]) -> Panel {
@@ -151,7 +153,9 @@ fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem])
         milestones: Vec::new(),
     });
     let title = id.map_or_else(|| tr!(run, "{me} proposes a ring"), |id| ring_name(run, id));
-    let panel = Panel::new(panel_id, title, figure).phases(phases(run, nodes, members));
+    let panel = Panel::new(panel_id, title, figure)
+        .priority(PanelPriority::High)
+        .phases(phases(run, nodes, members));
     panel.note(if is_installed {
         tr!(run, "Only the token holder may broadcast.").to_owned()
     } else {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Tile, names,
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, PanelPriority, Tile, names,
 };
 use quorate_core::{RuleFired, Tone, tr};
 
@@ -43,18 +43,25 @@ pub(super) fn election(run: &DiagramSource<'_>) -> Panel {
         let server = run.cluster::<Zab>().volatile(node)?;
         let is_looking = matches!(server.role, RoleState::Looking(_));
         let look = if is_looking { Look::Pending(Tone::Request) } else { Look::Plain };
-        let mut tiles =
-            vec![Tile::new(Look::Plain, server.round), Tile::new(look, names(server.vote.leader))];
+        let Vote { leader, epoch, zxid: last } = server.vote;
+        // Synchronization overwrites the epoch that the election compared.
+        let history = match leader {
+            None => String::new(),
+            Some(_) if is_looking => format!("epoch {epoch}, zxid {}", zxid(last)),
+            Some(_) => format!("zxid {}", zxid(last)),
+        };
+        let vote = Tile::new(look, names(leader)).note(history);
+        let mut tiles = vec![Tile::new(Look::Plain, server.round), vote];
         let received = counter.and_then(|(_, votes)| votes.get(&node)?.vote.leader);
         tiles.extend(received.map(|leader| Tile::new(Look::Plain, leader)));
         Some(tiles)
     });
     let latest = run.latest(&|step| step.note.is::<Milestone>());
-    Panel::new("election", tr!(run, "Latest votes").to_owned(), table).narrate(
-        run,
-        Tone::Leader,
-        latest,
-    )
+    let rule = tr!(run, "The highest epoch, then zxid, then ID wins.").to_owned();
+    Panel::new("election", tr!(run, "Latest votes").to_owned(), table)
+        .note(rule)
+        .priority(PanelPriority::High)
+        .narrate(run, Tone::Leader, latest)
 }
 
 fn deciding_field(fired: &RuleFired) -> Option<usize> {

@@ -187,7 +187,12 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
         "phases",
         run.selected
             .map_or_else(|| tr!(run, "Phases").to_owned(), |node| tr!(run, "{node}'s phase")),
-        Figure::phases(stages, &positions.collect::<Vec<_>>()),
+        Figure::phases(stages, &positions.collect::<Vec<_>>()).with_tones(&[
+            Tone::Request,
+            Tone::Leader,
+            Tone::Repair,
+            Tone::Success,
+        ]),
     )
 }
 

@@ -179,7 +179,9 @@ impl Viewer {
         let table =
             ProtocolDiagram::main_table(diagrams(setup.protocol.meta().id), run, &options).shape;
         let names = (0..setup.nodes).map(|it| NodeId::new(it).to_string());
-        let missing = names.filter(|it| !texts(&table).contains(&&**it));
+        // The epidemic curve counts the nodes instead.
+        let is_curve = !find_by_class(&table, "fig-series").is_empty();
+        let missing = names.filter(|it| !is_curve && !texts(&table).contains(&&**it));
         self.found.extend(missing.map(|it| format!("the main table omits {it}")));
         find_by_class(&table, "fig-panel")[0].attribute("data-element").expect("an ID").to_string()
     }

@@ -26,17 +26,23 @@ fn draw(
 ) -> ProtocolDiagram {
     let timeline = session.timeline();
     let fitted = LessonPictureOptions { size, language, ..Default::default() };
-    let panels = match view {
-        0 => return ProtocolDiagram::fitted(describe, timeline, &fitted, &|_| false),
-        1 => return ProtocolDiagram::main_view(describe, timeline, &fitted),
-        2 => PanelChoice::FirstThree,
-        _ => PanelChoice::All,
-    };
-    let (width, omits_table) = (size.width, view == 2);
-    let options = ProtocolDiagramOptions { width, language, panels, omits_table, ..<_>::default() };
-    let (world, record) = (timeline.world(), timeline.diagram_record());
     let places = &mut PanelPlaces::default();
-    ProtocolDiagram::in_places(describe, world, record, timeline.clock(), options, places)
+    match view {
+        0 => ProtocolDiagram::fitted(describe, timeline, &fitted, &|_| false),
+        1 => ProtocolDiagram::main_view(describe, timeline, &fitted),
+        2 => ProtocolDiagram::side_panel(
+            describe,
+            timeline,
+            &fitted,
+            PanelChoice::FirstThree,
+            places,
+        ),
+        _ => {
+            let options = ProtocolDiagramOptions { width: size.width, language, ..<_>::default() };
+            let (world, record) = (timeline.world(), timeline.diagram_record());
+            ProtocolDiagram::in_places(describe, world, record, timeline.clock(), options, places)
+        }
+    }
 }
 
 /// Plays a run with faults, seeks and a branch. Returns the share of frames in which each view had

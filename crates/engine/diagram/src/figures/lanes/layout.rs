@@ -98,7 +98,12 @@ impl<'a> Layout<'a> {
             .max(DETAILED_PITCH * f64::from(window.has_details()));
         let heights = [min, natural, PITCH_MAX].map(|it| (it + inner) * gaps + 2.0 * margin(it));
         let reserved = above + below + AXIS_HEIGHT + REMARK_HEIGHT * f64::from(window.is_partial);
-        let height = canvas.share(reserved, 1, heights);
+        // The labels of an exchange between two nodes need the space between their lanes.
+        let height = if lanes.len() > 2 {
+            canvas.stretch(reserved, 1, heights)
+        } else {
+            canvas.share(reserved, 1, heights)
+        };
         let margin = margin(height / (gaps + 2.0 * MARGIN_PART));
         let pitch = if gaps > 0.0 { (height - 2.0 * margin) / gaps } else { height };
 

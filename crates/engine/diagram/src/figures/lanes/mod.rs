@@ -220,7 +220,7 @@ impl Layout<'_> {
     /// `rows` that has room. Returns the bottom of the lowest name.
     fn name_messages(&self, canvas: &mut Canvas<'_>, mut named: Vec<&str>, rows: &[f64]) -> f64 {
         let mut bottom = canvas.y;
-        for (_, Arrow { transit, name, tone, .. }) in &self.window.arrows {
+        for (_, arrow @ Arrow { transit, name, tone, .. }) in &self.window.arrows {
             if !named.contains(name) {
                 named.push(name);
                 let x = self.x(transit.sent_at).midpoint(self.x(transit.ends_at));
@@ -228,8 +228,8 @@ impl Layout<'_> {
                 let columns =
                     steps.flat_map(|it| [it, -it]).map(|it| x + f64::from(it) * NAME_STEP.width);
                 let mut places = columns.flat_map(|x| rows.iter().map(move |y| Point::new(x, *y)));
-                let label =
-                    places.find_map(|at| canvas.label(Pen::LABEL.toned(*tone), &[at], name));
+                let pen = Pen::LABEL.toned(*tone).colored(canvas.arrow_color(arrow));
+                let label = places.find_map(|at| canvas.label(pen, &[at], name));
                 bottom = label.map_or(bottom, |it| bottom.max(it.bottom));
             }
         }

@@ -1,6 +1,8 @@
 //! The Merkle trees of two sites, with the hashes that one exchange compared.
 
-use quorate_core::diagrams::{self, Arrow, DiagramSource, Figure, Look, Panel, Step, Tile, names};
+use quorate_core::diagrams::{
+    self, Arrow, DiagramSource, Figure, Look, Panel, PanelPriority, Step, Tile, names,
+};
 use quorate_core::{NodeId, SortedMap, Tone, tr};
 
 use super::diagrams::{Conversation, Hop};
@@ -24,10 +26,12 @@ fn snapshot(step: &Step) -> Option<&Snapshot<Content>> {
     step.note.downcast_ref()
 }
 
-pub(super) fn trees(run: &DiagramSource<'_>, conversation: &Conversation<'_>) -> Panel {
+/// Until the first exchange, the trees are those of the first two sites.
+pub(super) fn trees(run: &DiagramSource<'_>, conversation: Option<&Conversation<'_>>) -> Panel {
+    let hops = conversation.map_or(&[][..], |it| &it.hops);
     let mut compared = Comparisons::new();
     let mut hashes = 0;
-    for hop in &conversation.hops {
+    for hop in hops {
         let Message::Hashes { level, nodes } = hop.message else { continue };
         hashes += nodes.len();
         let Some(Snapshot { offered, .. }) = hop.step.and_then(snapshot) else { continue };
@@ -39,12 +43,16 @@ pub(super) fn trees(run: &DiagramSource<'_>, conversation: &Conversation<'_>) ->
             );
         }
     }
-    let mut nodes = [conversation.start.node, conversation.partner];
-    nodes.sort_unstable();
-    let trees = nodes.map(|node| tree(run, node, conversation, &compared));
-    let keys: usize = conversation.hops.iter().map(|hop| hop.message.items()).sum();
+    let start = conversation.map(|it| it.start);
+    let owners = run.nodes().filter(|node| match conversation {
+        Some(it) => [it.start.node, it.partner].contains(node),
+        None => node.index() < 2,
+    });
+    let trees = owners.map(|node| tree(run, node, start, hops, &compared));
+    let keys: usize = hops.iter().map(|hop| hop.message.items()).sum();
     let total = (2 << DEPTH) - 1;
-    Panel::new("trees", tr!(run, "Merkle trees").to_owned(), Figure::Tree(trees.into()))
+    Panel::new("trees", tr!(run, "Merkle trees").to_owned(), Figure::Tree(trees.collect()))
+        .priority(PanelPriority::Main)
         .note(tr!(run, "A hash covers all the keys below it.").to_owned())
         .key(Look::Solid(Tone::Rejection), tr!(run, "≠ differs: descend").to_owned())
         .key(Look::Solid(Tone::Success), tr!(run, "= matches: skip").to_owned())
@@ -64,13 +72,14 @@ pub(super) fn trees(run: &DiagramSource<'_>, conversation: &Conversation<'_>) ->
 fn tree(
     run: &DiagramSource<'_>,
     owner: NodeId,
-    Conversation { start, hops, .. }: &Conversation<'_>,
+    start: Option<&Step>,
+    hops: &[Hop<'_>],
     compared: &Comparisons,
 ) -> diagrams::Tree {
     let disk = run.cluster::<AntiEntropy>().durable(owner);
     let items: Vec<&Item> = disk.into_iter().flat_map(Disk::live_items).collect();
     let current = Tree::from_items(items.iter().copied());
-    let first_step = [*start]
+    let first_step = start
         .into_iter()
         .chain(hops.iter().filter_map(|hop| hop.step))
         .find(|step| step.node == owner);

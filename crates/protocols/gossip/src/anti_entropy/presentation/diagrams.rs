@@ -52,10 +52,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         Some(queues(run, step.node, run.cluster::<AntiEntropy>().durable(step.node)?, &|_| true))
     });
     let panels = [
-        conversation
-            .as_ref()
-            .filter(|_| is_merkle)
-            .map(|conversation| diagram_trees::trees(run, conversation)),
+        is_merkle.then(|| diagram_trees::trees(run, conversation.as_ref())),
         Some(replicas::<_, AntiEntropy>(run, &certificate)),
         conversation.map(|conversation| exchange(run, &conversation)),
         decision(run),

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Band, Bar, DiagramRecord, DiagramSource, Figure, Look, Marker, Note, Panel, Plot, Span, Tile,
+    Band, Bar, DiagramRecord, DiagramSource, Figure, Look, Marker, Note, Panel, PanelPriority,
+    Plot, Span, Tile,
 };
 use quorate_core::text::{format_decimal, format_duration};
 use quorate_core::time::SECOND;
@@ -170,7 +171,11 @@ fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
     };
     let title = tr!(run, "{node}'s suspicion of {member}");
     let note = note + &omission(run, pair, start).unwrap_or_default();
-    Some(Panel::new("suspicion", title, Figure::Plot(Box::new(plot))).note(note))
+    Some(
+        Panel::new("suspicion", title, Figure::Plot(Box::new(plot)))
+            .priority(PanelPriority::High)
+            .note(note),
+    )
 }
 
 /// Mentions the last suspicion before the plot starts, which the table of detectors still counts.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_core::diagrams::{DiagramSource, Look, Note, Panel, Tile};
+use quorate_core::diagrams::{DiagramSource, Look, Note, Panel, PanelPriority, Tile};
 use quorate_core::{RuleFired, tr};
 
 use super::rules;
@@ -70,5 +70,8 @@ matches!(message, Message::Mail(mail) if mail.timestamp == update.timestamp)
     nodes.extend(run.nodes().map(|node| (node, String::new())));
     let operation = update.operation();
     let title = tr!(run, "{sender} mails {operation}");
-    Some(Panel::new("messages", title, run.lanes(nodes, &related, &[])))
+    Some(
+        Panel::new("messages", title, run.lanes(nodes, &related, &[]))
+            .priority(PanelPriority::Redundant),
+    )
 }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    DiagramRecord, DiagramSource, Fate, Figure, Header, Look, Note, Panel, Plot, Tile,
+    DiagramSource, Fate, Figure, Header, Look, Note, Panel, PanelPriority, Plot, Tile,
 };
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Axis, Chart, NodeId, Origin, Role, RuleFired, Scale, Series, SortedMap, Stroke, Tick, Tone,
-    phrase, tr,
+    Axis, Chart, Compartment, NodeId, Origin, Role, RuleFired, Scale, Series, SortedMap, SortedSet,
+    Stroke, Tick, Tone, phrase, tr,
 };
 
 use super::rules;
@@ -18,6 +18,12 @@ use crate::rumor::node::RumorMongering;
 use crate::rumor::settings::Settings;
 
 const RUMORS_MAX: usize = 3;
+/// The state that each curve counts, the role that has the paper's name for it, and its tint.
+static CURVES: [(Compartment, &Role, usize); 3] = [
+    (Compartment::Infective, &INFECTIVE, 0),
+    (Compartment::Susceptible, &SUSCEPTIBLE, 4),
+    (Compartment::Removed, &REMOVED, 2),
+];
 
 /// Remembers the outcome of each contact.
 pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
@@ -34,61 +40,99 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     [curve(run), rumors(run)].into_iter().chain(contact(run)).collect()
 }
 
+/// The cluster view's name for a state.
+fn name(run: &DiagramSource<'_>, compartment: Compartment) -> &'static str {
+    match compartment {
+        Compartment::Susceptible => tr!(run, "has not heard"),
+        Compartment::Infective => tr!(run, "spreading"),
+        Compartment::Removed => tr!(run, "has it, stopped"),
+    }
+}
+
+/// The times at which each site that has the latest rumor received it and stopped spreading it.
+fn infections(run: &DiagramSource<'_>) -> Vec<(Tick, Option<Tick>)> {
+    let Some(propagation) = run.propagation else { return Vec::new() };
+    let infection = |node| {
+        let start = propagation.arrivals().iter().find(|it| it.node == node)?.at;
+        match propagation.compartment(node) {
+            Compartment::Susceptible => None,
+            Compartment::Infective => Some((start, None)),
+            Compartment::Removed => Some((start, Some(stop_time(run, node, start)))),
+        }
+    };
+    run.nodes().filter_map(infection).collect()
+}
+
+/// The time at which a site stopped spreading the rumor that it received at `start`.
+fn stop_time(run: &DiagramSource<'_>, node: NodeId, start: Tick) -> Tick {
+    let mut changes = run.record.roles(node);
+    if let Some(change) = changes.find(|it| it.at >= start && it.role != Some(&INFECTIVE)) {
+        return change.at;
+    }
+    // The role has not changed, because the site still spreads an older rumor.
+    let stop = run.latest(&|step| step.node == node && step.fired.is(&rules::LOSES_INTEREST));
+    stop.map_or(start, |step| step.at.max(start))
+}
+
+/// The spread of the latest rumor, which is also what the cluster view and the narration follow.
 fn curve(run: &DiagramSource<'_>) -> Panel {
     let seconds = |tick: Tick| tick as f64 / SECOND as f64;
-    // The counts are known only as far back as every node's record reaches.
-    let oldest = run
-        .nodes()
-        .filter_map(|node| run.record.roles(node).nth_back(DiagramRecord::QUEUE_LENGTH - 1));
-    let start = oldest.map(|change| change.at).max().unwrap_or(0);
-    let last_change = run
-        .nodes()
-        .filter_map(|node| run.record.roles(node).next_back())
-        .map(|change| change.at)
-        .max();
-    let end = (last_change.unwrap_or(0) / SECOND + 1) * SECOND;
+    let (infections, total) = (infections(run), run.state.processes.len());
+    let changes = infections.iter().flat_map(|(start, stop)| stop.iter().chain([start])).copied();
+    let start = changes.clone().min().unwrap_or(0) / SECOND * SECOND;
+    let end = (changes.clone().max().unwrap_or(0) / SECOND + 1) * SECOND;
     let now = if run.time.has_reached(end) { end } else { run.time.now() };
-    let series = |(role, group): (&'static Role, usize)| {
-        let mut changes: SortedMap<Tick, f64> = [(start, 0.0), (now, 0.0)].into_iter().collect();
-        for node in run.nodes() {
-            let mut before = 0.0;
-            for change in run.record.roles(node) {
-                let after = f64::from(change.role == Some(role));
-                *changes.get_or_insert_with(change.at.max(start), || 0.0) += after - before;
-                before = after;
-            }
+    let times: SortedSet<Tick> = changes.chain([start, now]).collect();
+    let count = |compartment, at: Tick| {
+        let reached = infections.iter().filter(|it| it.0 <= at).count();
+        let stopped = infections.iter().filter(|it| it.1.is_some_and(|stop| stop <= at)).count();
+        match compartment {
+            Compartment::Susceptible => total - reached,
+            Compartment::Infective => reached - stopped,
+            Compartment::Removed => stopped,
         }
-        let mut count = 0.0;
-        let points = changes.iter().flat_map(|(at, change)| {
-            count += change;
-            [(seconds(*at), count - change), (seconds(*at), count)]
+    };
+    let series = CURVES.map(|(compartment, role, group)| {
+        let steps = times.iter().flat_map(|&at| {
+            [at.saturating_sub(1), at].map(|it| (seconds(at), count(compartment, it) as f64))
         });
         Series {
             name: role.label.text(),
             origin: Origin::Measured,
             stroke: Stroke::Straight,
             group,
-            points: points.skip(1).collect(),
+            points: steps.skip(1).collect(),
         }
-    };
+    });
     let axis =
         |label, unit, bounds| Axis { label, unit, scale: Scale::Linear, bounds: Some(bounds) };
     let title = phrase!("Epidemic curve");
     let chart = Chart {
         title: title.text(),
         x_axis: axis(phrase!("Time"), "s", (seconds(start), seconds(end))),
-        y_axis: axis(phrase!("Nodes"), "", (0.0, run.state.processes.len() as f64)),
-        series: [(&INFECTIVE, 0), (&SUSCEPTIBLE, 4), (&REMOVED, 2)].map(series).into(),
+        y_axis: axis(phrase!("Nodes"), "", (0.0, total as f64)),
+        series: series.into(),
     };
-    let total = run.state.processes.len();
-    let disks = run.nodes().filter_map(|node| run.cluster::<RumorMongering>().durable(node));
-    let count = disks.filter(|disk| !disk.rumors.is_empty()).count();
-    let roles = run.nodes().filter_map(|node| run.record.roles(node).next_back()?.role);
-    let infective = roles.filter(|role| **role == INFECTIVE).count();
-    Panel::new("curve", run.word(title), Figure::Plot(Box::new(Plot::new(chart)))).verdict(
-        Tone::Leader,
-        tr!(run, "{count} of {total} nodes reached, {infective} still spreading"),
-    )
+    let series_names = CURVES.map(|(compartment, role, _)| {
+        tr!(
+            run,
+            "{label} ({detail})",
+            label = name(run, compartment),
+            detail = run.word(role.label)
+        )
+    });
+    let plot = Plot {
+        series_names: series_names.into(),
+        compartments: CURVES.map(|it| it.0).into(),
+        ..Plot::new(chart)
+    };
+    let (count, infective) = (infections.len(), count(Compartment::Infective, now));
+    Panel::new("curve", run.word(title), Figure::Plot(Box::new(plot)))
+        .priority(PanelPriority::Main)
+        .verdict(
+            Tone::Neutral,
+            tr!(run, "{count} of {total} nodes reached, {infective} still spreading"),
+        )
 }
 
 /// The latest contact that the selected or first site made.
@@ -143,13 +187,17 @@ fn rumors(run: &DiagramSource<'_>) -> Panel {
         let hot = cluster
             .volatile(node)
             .and_then(|site| site.hot_rumors.iter().find(|rumor| rumor.update.id == id));
+        let tile = |look, compartment| Tile {
+            compartment: Some(compartment),
+            ..Tile::new(look, name(run, compartment))
+        };
         if let Some(counter) = hot.map(|rumor| rumor.counter) {
-            Tile::new(Look::Solid(Tone::Leader), run.word(INFECTIVE.label))
+            tile(Look::Solid(INFECTIVE.tone), Compartment::Infective)
                 .note(tr!(run, "counter {counter}"))
         } else if cluster.durable(node).is_some_and(|disk| disk.contains(id)) {
-            Tile::new(Look::Solid(Tone::Success), run.word(REMOVED.label))
+            tile(Look::Solid(REMOVED.tone), Compartment::Removed)
         } else {
-            Tile::new(Look::Empty, run.word(SUSCEPTIBLE.label))
+            tile(Look::Empty, Compartment::Susceptible)
         }
     });
     Panel::new("rumors", tr!(run, "Latest rumors").to_owned(), Figure::Matrix(matrix))

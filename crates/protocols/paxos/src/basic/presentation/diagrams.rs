@@ -112,8 +112,13 @@ fn ballot<'a>(
             .then(|| (step.node, promised.render(run.language)))
     });
     let own = |proposal: Option<Proposal>| proposal.filter(|proposal| proposal.id == id);
+    // As in the cluster view, a ballot that adopts a value takes on that value's color.
+    let proposed = messages.iter().find_map(|(transit, _)| transit.message.request());
+    let own_value = start.and_then(|step| step.note.downcast_ref::<Command>());
     Ballot {
         header: Header { node: Some(id.node), ..header.note(note.unwrap_or_default()) },
+        request: proposed.or(own_value.map(|it| it.id)),
+        vote_text: |run, boxed| tr!(run, "accepted {boxed}"),
         quorum: layout.quorum(),
         messages,
         stored_votes: run
@@ -177,6 +182,10 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
         deciding_field: adopted.map(|_| 0),
         ..Comparison::default()
     };
+    let request = messages.iter().find_map(|(_, message)| match message {
+        Message::Accept { proposal } if proposal.id.argument() == number => Some(proposal.value.id),
+        _ => None,
+    });
     let [number, value] = [number, value].map(|argument| argument.render(run.language));
     let [own, value] = [wanted(run, step)?, value].map(chip);
     let verdict = if own == value {
@@ -186,9 +195,6 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
     };
     let title = tr!(run, "{node} picks a value for {number}");
     let rule = tr!(run, "The highest reported ballot wins.").to_owned();
-    Some(
-        Panel::new("value", title, Figure::Comparison(comparison))
-            .note(rule)
-            .verdict(Tone::Leader, verdict),
-    )
+    let panel = Panel::new("value", title, Figure::Comparison(comparison));
+    Some(Panel { request, ..panel.note(rule).verdict(Tone::Leader, verdict) })
 }

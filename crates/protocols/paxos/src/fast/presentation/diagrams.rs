@@ -153,6 +153,9 @@ fn ballot<'a>(
             node: Some(NodeId::new(round.coordinator(cluster.len()) as u16)),
             ..header
         },
+        // A coordinator serves no client of its own.
+        request: None,
+        vote_text: |run, value| tr!(run, "voted {value}"),
         quorum: quorums.size_for(round),
         messages,
         stored_votes: run
@@ -202,8 +205,11 @@ fn value_choice(run: &DiagramSource<'_>) -> Option<Panel> {
         ..Comparison::default()
     };
     let node = step.node;
-    let panel =
-        Panel::new("value", tr!(run, "{node} picks a value"), Figure::Comparison(comparison));
+    let mut values = selection.votes.iter().map(|(value, _)| value);
+    let panel = Panel {
+        request: values.find(|value| value_name(run, value) == picked).map(|value| value.id),
+        ..Panel::new("value", tr!(run, "{node} picks a value"), Figure::Comparison(comparison))
+    };
     if selection.choosable_values.len() > 1 {
         return Some(
             panel.verdict(Tone::Request, tr!(run, "No value is safe, so {node} guesses {picked}")),

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{
     Candidate, ColumnSet, Comparison, DiagramSource, Figure, Header, LogTail, LogWords,
-    LoggedEntry, Look, Matrix, Note, Panel, ReadNote, Row, Step, Tile, log_panel, names,
+    LoggedEntry, Look, Matrix, Note, Panel, PanelPriority, ReadNote, Row, Step, Tile, log_panel,
+    names,
 };
 use quorate_core::{Argument, NodeId, NodeSet, Position, RuleFired, SortedMap, Tone, phrase, tr};
 
@@ -101,7 +102,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         Some(phases(run)),
         Some(logs.note(note)),
         takeover(run),
-        promises,
+        promises.map(|it| it.priority(PanelPriority::High)),
         diagram_state::configurations(run),
         quorums,
         overlap,
@@ -274,11 +275,7 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
         }
         None => tr!(run, "No leader").to_owned(),
     };
-    Panel::new(
-        "phases",
-        title,
-        Figure::phases(stages(run), latest.map(|(_, stage)| stage).as_slice()),
-    )
+    Panel::new("phases", title, stages(run, latest.map(|(_, stage)| stage)))
 }
 
 fn takeover(run: &DiagramSource<'_>) -> Option<Panel> {

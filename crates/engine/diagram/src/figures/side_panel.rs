@@ -1,0 +1,47 @@
+//! Chooses the panels below the main table, and removes what the cluster view already shows.
+
+use quorate_core::CompactSort;
+use quorate_core::diagrams::{DiagramSource, Figure, Panel, PanelPriority};
+use quorate_simulator::Timeline;
+
+use super::panel::Sheet;
+use super::{LessonPictureOptions, PanelChoice, PanelPlaces, ProtocolDiagram, main_table, source};
+
+impl ProtocolDiagram {
+    /// Draws the panels below [`Self::main_table`], which counts as the first panel. They have the
+    /// width in `options`, and share `places` as the frames of [`Self::in_places`] do.
+    #[must_use]
+    pub fn side_panel(
+        describe: &dyn Fn(&DiagramSource<'_>) -> Vec<Panel>,
+        timeline: &Timeline,
+        options: &LessonPictureOptions<'_>,
+        choice: PanelChoice,
+        places: &mut PanelPlaces,
+    ) -> Self {
+        let (world, record) = (timeline.world(), timeline.diagram_record());
+        source::read(world, record, timeline.clock(), options, |run| {
+            let mut panels = describe(run);
+            if let Some(index) = main_table::position(&panels, run, options.size.width) {
+                panels.remove(index);
+            }
+            panels.retain(|it| it.priority != PanelPriority::Redundant);
+            panels.compact_sort_by_key(|it| it.priority);
+            panels.iter_mut().for_each(remove_duplicates);
+            places.promote(panels.first());
+            let violation = source::violation(world, run);
+            let sheet = Sheet { violation, is_dense: true, ..Sheet::default() };
+            Self::stacked(sheet, run, options, &panels, (choice, 2), places)
+        })
+    }
+}
+
+/// A second drawing of the nodes and their messages would put each node in two places.
+fn remove_duplicates(panel: &mut Panel) {
+    match &mut panel.figure {
+        // A script's ring or quorum may have no counterpart in the cluster view.
+        _ if panel.priority != PanelPriority::High => {}
+        Figure::Ring(ring) => ring.members.clear(),
+        Figure::Sets(sets) => sets.sets.iter_mut().for_each(|it| it.owner = None),
+        _ => {}
+    }
+}
