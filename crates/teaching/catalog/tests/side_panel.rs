@@ -37,7 +37,7 @@ const BEST: [(&str, &[&str]); 19] = [
     ("anti-entropy Pexchange-merkle", &["trees"]),
     ("anti-entropy n3 Pexchange-merkle", &["trees/*/*"]),
     ("scuttlebutt", &["versions", "exchange/node/*"]),
-    ("detectors", &["verdicts", "suspicion/series-0"]),
+    ("detectors", &["verdicts", "suspicion/events"]),
     ("swim", &["members"]),
 ];
 
@@ -115,17 +115,16 @@ fn descendants(shape: &Shape) -> Vec<&Shape> {
     [shape].into_iter().chain(shape.children().iter().flat_map(descendants)).collect()
 }
 
-/// The clients' colors in the shapes that `is_wanted` accepts, and in their children.
-fn colors(shape: &Shape, is_wanted: impl Fn(&Shape) -> bool) -> BTreeSet<String> {
-    let parts = descendants(shape).into_iter().filter(|it| is_wanted(it)).flat_map(descendants);
-    let classes = parts.flat_map(|it| it.class().split(' '));
-    classes.filter(|it| it.starts_with("contender-")).map(str::to_owned).collect()
+/// The clients' colors among a shape's classes.
+fn colors(shape: &Shape) -> impl Iterator<Item = String> {
+    shape.class().split(' ').filter(|it| it.starts_with("contender-")).map(str::to_owned)
 }
 
 fn element_colors(parts: &[ProtocolDiagram; 2], id: &str) -> Vec<String> {
-    let is_wanted =
-        |it: &Shape| it.attribute("data-element").is_some_and(|it| it.to_string() == id);
-    parts.iter().flat_map(|it| colors(&it.shape, is_wanted)).collect()
+    let shapes = parts.iter().flat_map(|it| descendants(&it.shape));
+    let elements =
+        shapes.filter(|it| it.attribute("data-element").is_some_and(|it| it.to_string() == id));
+    Vec::from_iter(elements.flat_map(descendants).flat_map(colors).collect::<BTreeSet<_>>())
 }
 
 fn node_colors(run: &Timeline, node: &str) -> Vec<String> {
@@ -134,7 +133,8 @@ fn node_colors(run: &Timeline, node: &str) -> Vec<String> {
     let is_node = |it: &Shape| {
         it.class().starts_with("node ") && it.children().iter().any(|it| it.content() == node)
     };
-    colors(&cluster, is_node).into_iter().collect()
+    let nodes = descendants(&cluster).into_iter().filter(|it| is_node(it));
+    nodes.flat_map(colors).collect()
 }
 
 #[test]
@@ -147,9 +147,11 @@ fn a_ballot_has_the_color_of_its_proposer() {
     for id in ["ballots/1.2/C", "ballots/promised/C", "ballots/1.2/outcome", "phases/prepare"] {
         assert_eq!(element_colors(&parts, id), ["contender-2"], "{id}");
     }
-    let adoption = play("basic-paxos n3 c2 x3737481185 w0~400 ask X A S5~460 ask Y C S6~545 end");
-    let parts = draw_all(&adoption);
-    assert_eq!(node_colors(&adoption, "C"), ["contender-1"]);
+    let mut run = play("basic-paxos n3 c2 x3737481185 w0~400 ask X A S5~460 ask Y C S6~505 end");
+    // C adopts the value of X, and with it that client's color.
+    while node_colors(&run, "C") == ["contender-2"] && run.step() {}
+    assert_eq!(node_colors(&run, "C"), ["contender-1"]);
+    let parts = draw_all(&run);
     for id in ["ballots/promised/C", "phases/accept", "value/verdict"] {
         assert_eq!(element_colors(&parts, id), ["contender-1"], "{id}");
     }
@@ -180,7 +182,7 @@ fn no_panel_repeats_the_nodes_and_messages_of_the_cluster_view() {
 
 #[test]
 fn the_epidemic_curve_follows_the_latest_rumor_in_the_words_of_the_cluster_view() {
-    let run = play("rumor n12 c1 x7 w0~40 X L S5~4000 X L S6~4040 end");
+    let run = play("rumor n12 c1 x7 w0~40 X L S5~4000 X L S6~4150 end");
     let [curve, _] = draw_all(&run);
     let text = curve.description.join("\n");
     assert!(text.contains("1 of 12 nodes reached, 1 still spreading"), "{text}");
@@ -194,4 +196,11 @@ fn a_vote_of_zab_names_the_history_behind_it() {
     let [_, below] = draw_all(&play("zab n5 c1 x7 w0~800 X L S5~1000 crash E~1290 end"));
     let vote = below.elements.iter().find(|it| it.id == "election/A/vote").expect("a vote");
     assert!(vote.description.ends_with("D, zxid 1:1"), "{}", vote.description);
+    assert!(below.elements.iter().all(|it| it.id != "election/verdict"), "D no longer waits");
+}
+
+#[test]
+fn the_merkle_trees_are_those_of_the_site_that_took_the_update() {
+    let [trees, _] = draw_all(&play("anti-entropy n8 x7 w0 Pexchange-merkle~40 X G S5~900 end"));
+    assert!(trees.elements.iter().any(|it| it.id == "trees/G"), "{:?}", trees.description);
 }

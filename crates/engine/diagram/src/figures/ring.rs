@@ -88,7 +88,7 @@ pub(super) fn draw_card(canvas: &mut Canvas<'_>, ring: &Ring) {
         draw_fields(canvas, card, token);
     } else {
         canvas.rect("fig-box is-absent", card, 10.0);
-        canvas.block(Pen::NOTE, card, tr!(canvas.run, "no token"), "");
+        canvas.block(Pen::NOTE, card, tr!(canvas.run, "This ring has no token yet."), "");
     }
     canvas.y = card.bottom;
 }

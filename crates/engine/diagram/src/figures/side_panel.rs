@@ -21,12 +21,14 @@ impl ProtocolDiagram {
         let (world, record) = (timeline.world(), timeline.diagram_record());
         source::read(world, record, timeline.clock(), options, |run| {
             let mut panels = describe(run);
+            // A table that has given up its place to another panel still shows no messages.
+            let has_main_panel = panels.iter().any(|it| it.priority == PanelPriority::Main);
             if let Some(index) = main_table::position(&panels, run, options.size.width) {
                 panels.remove(index);
             }
             panels.retain(|it| it.priority != PanelPriority::Redundant);
             panels.compact_sort_by_key(|it| it.priority);
-            panels.iter_mut().for_each(remove_duplicates);
+            panels.iter_mut().for_each(|it| remove_duplicates(it, has_main_panel));
             places.promote(panels.first());
             let violation = source::violation(world, run);
             let sheet = Sheet { violation, is_dense: true, ..Sheet::default() };
@@ -36,12 +38,15 @@ impl ProtocolDiagram {
 }
 
 /// A second drawing of the nodes and their messages would put each node in two places.
-fn remove_duplicates(panel: &mut Panel) {
+fn remove_duplicates(panel: &mut Panel, has_main_panel: bool) {
+    // A script's ring or quorum may have no counterpart in the cluster view.
+    let is_declared = panel.priority == PanelPriority::High;
     match &mut panel.figure {
-        // A script's ring or quorum may have no counterpart in the cluster view.
-        _ if panel.priority != PanelPriority::High => {}
-        Figure::Ring(ring) => ring.members.clear(),
-        Figure::Sets(sets) => sets.sets.iter_mut().for_each(|it| it.owner = None),
+        Figure::Ring(ring) if is_declared => ring.members.clear(),
+        Figure::Sets(sets) if is_declared => sets.sets.iter_mut().for_each(|it| it.owner = None),
+        // The verdict of a table recalls an event, which the narration may have left behind.
+        Figure::Matrix(_) if is_declared => panel.verdict = None,
+        Figure::Matrix(matrix) if has_main_panel => matrix.arrows = None,
         _ => {}
     }
 }

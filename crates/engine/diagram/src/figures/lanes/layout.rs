@@ -93,7 +93,8 @@ impl<'a> Layout<'a> {
         let [above, below] = [lanes.first(), lanes.last()].map(|it| it.map_or(0.0, extra));
         let inner = lanes.iter().skip(1).rev().skip(1).map(extra).fold(0.0, f64::max);
         let margin = |pitch: f64| within(MARGIN_PART * pitch, spacing.margin);
-        let min = if canvas.is_compact { spacing.pitch_min.0 } else { spacing.pitch_min.1 };
+        let is_low = canvas.is_compact || canvas.is_dense;
+        let min = if is_low { spacing.pitch_min.0 } else { spacing.pitch_min.1 };
         let natural = within(NATURAL_HEIGHT / gaps, spacing.natural_pitch)
             .max(DETAILED_PITCH * f64::from(window.has_details()));
         let heights = [min, natural, PITCH_MAX].map(|it| (it + inner) * gaps + 2.0 * margin(it));

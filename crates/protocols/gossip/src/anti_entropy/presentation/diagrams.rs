@@ -46,8 +46,11 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             Tile::new(Look::Plain, tr!(run, "dormant certificate").to_owned()).symbol("(×)")
         }
     };
-    let conversation = conversation(run);
     let is_merkle = Settings::of(run.state.parameters).exchange == Exchange::Merkle;
+    // The trees of the latest update's origin are the likeliest to differ from a partner's.
+    let origin = run.propagation.filter(|_| is_merkle).and_then(|it| it.arrivals().get(0));
+    let site = run.selected.or(origin.map(|it| it.node)).unwrap_or(NodeId::new(0));
+    let conversation = conversation(run, site);
     let outbox = run.latest(&|step| step.fired.is(&rules::MAILS)).and_then(|step| {
         Some(queues(run, step.node, run.cluster::<AntiEntropy>().durable(step.node)?, &|_| true))
     });
@@ -85,10 +88,9 @@ fn continues(previous: Option<&Message>, next: &Message) -> bool {
     }
 }
 
-/// The latest exchange that the selected or first site started. Following one site keeps the
-/// picture steady while many exchanges overlap.
-fn conversation<'a>(run: &'a DiagramSource<'_>) -> Option<Conversation<'a>> {
-    let node = run.selected.unwrap_or(NodeId::new(0));
+/// The latest exchange that a site started. Following one site keeps the picture steady while many
+/// exchanges overlap.
+fn conversation<'a>(run: &'a DiagramSource<'_>, node: NodeId) -> Option<Conversation<'a>> {
     let start =
         *run.steps.iter().rfind(|step| step.node == node && step.fired.is(&rules::COMPARES))?;
     let Argument::Node(partner) = start.fired.argument("partner")? else { return None };

@@ -66,7 +66,7 @@ fn infections(run: &DiagramSource<'_>) -> Vec<(Tick, Option<Tick>)> {
 /// The time at which a site stopped spreading the rumor that it received at `start`.
 fn stop_time(run: &DiagramSource<'_>, node: NodeId, start: Tick) -> Tick {
     let mut changes = run.record.roles(node);
-    if let Some(change) = changes.find(|it| it.at >= start && it.role != Some(&INFECTIVE)) {
+    if let Some(change) = changes.find(|it| it.at > start && it.role != Some(&INFECTIVE)) {
         return change.at;
     }
     // The role has not changed, because the site still spreads an older rumor.
