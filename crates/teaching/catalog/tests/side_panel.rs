@@ -204,3 +204,22 @@ fn the_merkle_trees_are_those_of_the_site_that_took_the_update() {
     let [trees, _] = draw_all(&play("anti-entropy n8 x7 w0 Pexchange-merkle~40 X G S5~900 end"));
     assert!(trees.elements.iter().any(|it| it.id == "trees/G"), "{:?}", trees.description);
 }
+
+#[test]
+fn phase_2_lasts_until_the_coordinator_learns_the_value() {
+    let run = play("fast-paxos n5 c2 x1284686084 w0~400 X L S5~400 Y L S6~465 end");
+    let [table, below] = draw_all(&run).map(|it| it.description.join("\n"));
+    assert!(table.contains("Quorum that chose 5"), "{table}");
+    assert!(below.contains("Phase 2: Accept (current)"), "{below}");
+}
+
+#[test]
+fn the_token_of_a_second_ring_follows_that_of_the_first() {
+    let (mut run, mut places) = (play("totem n5 x7 w0~1000 cut AB-CDE~900 end"), <_>::default());
+    draw(&run, Language::English, PanelChoice::FirstThree, &mut places);
+    run.advance(2_200 * MILLISECOND, u64::MAX);
+    let [_, below] = draw(&run, Language::English, PanelChoice::FirstThree, &mut places);
+    let cards = below.elements.iter().map(|it| &it.id).filter(|it| !it.contains('/'));
+    assert_eq!(Vec::from_iter(cards), ["ring", "other-ring"]);
+    assert!(below.elements.iter().all(|it| !it.id.contains("/node/")));
+}

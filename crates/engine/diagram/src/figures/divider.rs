@@ -151,6 +151,7 @@ impl Canvas<'_> {
                 }
                 rows.chain(matrix.columns.iter().map(subject)).flatten().collect()
             }
+            Figure::Ring(ring) if ring.members.is_empty() => return,
             Figure::Ring(ring) => {
                 let is_outside = |it: &NodeId| {
                     ring.members.iter().all(|member| self.side(*member) != self.side(*it))

@@ -7,6 +7,9 @@ use quorate_simulator::Timeline;
 use super::panel::Sheet;
 use super::{LessonPictureOptions, PanelChoice, PanelPlaces, ProtocolDiagram, main_table, source};
 
+/// The number of panels that [`PanelChoice::FirstThree`] leaves besides the main table.
+const FIRST_PANELS: usize = 2;
+
 impl ProtocolDiagram {
     /// Draws the panels below [`Self::main_table`], which counts as the first panel. They have the
     /// width in `options`, and share `places` as the frames of [`Self::in_places`] do.
@@ -29,10 +32,10 @@ impl ProtocolDiagram {
             panels.retain(|it| it.priority != PanelPriority::Redundant);
             panels.compact_sort_by_key(|it| it.priority);
             panels.iter_mut().for_each(|it| remove_duplicates(it, has_main_panel));
-            places.promote(panels.first());
+            places.promote(&panels[..panels.len().min(FIRST_PANELS)]);
             let violation = source::violation(world, run);
             let sheet = Sheet { violation, is_dense: true, ..Sheet::default() };
-            Self::stacked(sheet, run, options, &panels, (choice, 2), places)
+            Self::stacked(sheet, run, options, &panels, (choice, FIRST_PANELS), places)
         })
     }
 }

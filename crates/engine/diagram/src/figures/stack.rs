@@ -53,12 +53,12 @@ impl PanelPlaces {
         Self { places: Vec::new(), headroom: 0.0 }
     }
 
-    /// Frees the places below the leading bands if `best` outranks the first of them. Otherwise, a
-    /// panel that does not exist from the start would stay out of view.
-    pub(super) fn promote(&mut self, best: Option<&Panel>) {
-        let first = self.places.iter().position(|it| it.kind != Kind::Band);
-        if let Some((best, first)) = best.zip(first)
-            && best.priority < self.places[first].priority
+    /// Frees the places from the first one that a panel without a place outranks. Otherwise, a
+    /// preferred panel that does not exist from the start would stay out of view.
+    pub(super) fn promote(&mut self, panels: &[Panel]) {
+        let mut unplaced = panels.iter().filter(|it| self.places.iter().all(|own| own.id != it.id));
+        if let Some(best) = unplaced.next()
+            && let Some(first) = self.places.iter().position(|it| best.priority < it.priority)
         {
             self.places.truncate(first);
         }

@@ -182,7 +182,7 @@ fn stored(run: &DiagramSource<'_>, node: NodeId, key: Key) -> Tile {
         let replicas = names(hints.filter(|hint| hint.row == row).map(|hint| hint.replica));
         Tile::new(Look::Pending(Tone::Repair), text).note(tr!(run, "hint for {replicas}"))
     } else if run.nodes().all(|other| versions.covers_all(&read(other))) {
-        Tile::new(Look::Solid(Tone::Success), text).note(tr!(run, "version {stamps}"))
+        Tile::new(Look::Solid(Tone::Leader), text).note(tr!(run, "version {stamps}"))
     } else {
         Tile::new(Look::Quiet, text).note(tr!(run, "stale: {stamps}"))
     };

@@ -7,7 +7,7 @@ use quorate_core::diagrams::{
     DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, PanelPriority, Row, Tile, Transit,
     chip, names,
 };
-use quorate_core::{Command, NodeId, RequestId, SortedMap, Tone, tr};
+use quorate_core::{Command, NodeId, RequestId, SortedMap, Status, Tone, tr};
 
 use crate::basic::message::short_label;
 
@@ -243,8 +243,12 @@ pub(crate) fn phases(run: &DiagramSource<'_>, latest: Option<&Ballot<'_>>) -> Pa
     let position = latest.and_then(|ballot| {
         let has_accept =
             ballot.messages.iter().any(|(_, act)| matches!(act, Act::Accept | Act::Accepted(_)));
-        let stage = if ballot.chosen(run).is_some() { 2 } else { usize::from(has_accept) };
-        Some((ballot.header.node?, stage))
+        // Phase 2 lasts until the proposer learns the value, as its role in the cluster view does.
+        let proposer = ballot.header.node?;
+        let is_waiting = run.state.processes.get(proposer.index())?.status == Status::Up
+            && !ballot.learners.contains(&proposer);
+        let is_done = ballot.chosen(run).is_some() && !is_waiting;
+        Some((proposer, if is_done { 2 } else { usize::from(has_accept) }))
     });
     let title = latest.map_or_else(
         || tr!(run, "No proposal yet").to_owned(),

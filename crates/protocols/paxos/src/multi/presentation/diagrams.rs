@@ -99,7 +99,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let quorums = diagram_state::quorums(run);
     let overlap = promised.filter(|_| quorums.is_some()).map(|it| overlap(run, it));
     let panels = [
-        Some(phases(run)),
+        Some(phases(run).priority(PanelPriority::High)),
         Some(logs.note(note)),
         takeover(run),
         promises.map(|it| it.priority(PanelPriority::High)),
