@@ -93,12 +93,18 @@ impl<'a> Layout<'a> {
         let [above, below] = [lanes.first(), lanes.last()].map(|it| it.map_or(0.0, extra));
         let inner = lanes.iter().skip(1).rev().skip(1).map(extra).fold(0.0, f64::max);
         let margin = |pitch: f64| within(MARGIN_PART * pitch, spacing.margin);
-        let min = if canvas.is_compact { spacing.pitch_min.0 } else { spacing.pitch_min.1 };
+        let is_low = canvas.is_compact || canvas.is_dense;
+        let min = if is_low { spacing.pitch_min.0 } else { spacing.pitch_min.1 };
         let natural = within(NATURAL_HEIGHT / gaps, spacing.natural_pitch)
             .max(DETAILED_PITCH * f64::from(window.has_details()));
         let heights = [min, natural, PITCH_MAX].map(|it| (it + inner) * gaps + 2.0 * margin(it));
         let reserved = above + below + AXIS_HEIGHT + REMARK_HEIGHT * f64::from(window.is_partial);
-        let height = canvas.share(reserved, 1, heights);
+        // The labels of an exchange between two nodes need the space between their lanes.
+        let height = if lanes.len() > 2 {
+            canvas.stretch(reserved, 1, heights)
+        } else {
+            canvas.share(reserved, 1, heights)
+        };
         let margin = margin(height / (gaps + 2.0 * MARGIN_PART));
         let pitch = if gaps > 0.0 { (height - 2.0 * margin) / gaps } else { height };
 
