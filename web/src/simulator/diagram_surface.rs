@@ -10,8 +10,8 @@ use quorate_diagram::{DiagramCache, ProtocolDiagram, Shape, Size};
 use quorate_player::Session;
 use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, MouseEvent, TargetCast, hook, html, use_effect, use_effect_with,
-    use_memo, use_node_ref,
+    Callback, Html, KeyboardEvent, MouseEvent, TargetCast, hook, html, use_effect_with, use_memo,
+    use_mut_ref, use_node_ref,
 };
 
 use crate::platform::browser::svg::ShapeElement;
@@ -118,11 +118,10 @@ pub(crate) fn use_surface<Inputs: PartialEq + 'static>(
         });
     });
     sim.session.read(&*draw);
-    let renderer = sim.renderer.clone();
-    use_effect(move || {
-        renderer.add_diagram_renderer(&draw);
-        move || drop(draw)
-    });
+    // The previous closure must be dropped now. Until an effect ran, a frame could still call it
+    // with a new session, and the cache would not know that the drawing had been overwritten.
+    sim.renderer.add_diagram_renderer(&draw);
+    *use_mut_ref(|| None).borrow_mut() = Some(draw);
     let id = format!("{id_prefix}view");
     let shared = Rc::clone(&surface);
     use_effect_with((sim.app.run.menu.is_some(), id.clone()), move |(is_open, id)| {
