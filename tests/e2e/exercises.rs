@@ -50,6 +50,12 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
     student.find("heading", "Solved in one action");
     student.find("button", "Play");
     student.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 1 }));
+    student.wait_until(
+        "the cluster to be in view",
+        "const box = (css) => document.querySelector(css).getBoundingClientRect();
+         return box('.task').top >= 0 && box('#stage').bottom <= box('.transport').top",
+    );
+    student.find("button", "Submit your work").click();
     student.find("textbox", "Your name").press("Ada King");
     student.assert_accessible();
     let solution = url_fragment_in_field(&student, "Submission link");
@@ -108,7 +114,7 @@ fn a_copy_of_a_lesson_gains_a_highlight() {
 /// Waits until the checklist row labeled `label` shows `state`.
 fn wait_for_row(page: &Page, label: &str, state: &str) {
     let script = "return [...document.querySelectorAll('.goal-rows li')]
-        .filter((row) => row.firstChild.textContent.replace('Next goal: ', '') === arguments[0])
+        .filter((row) => row.firstChild.textContent.includes(arguments[0]))
         .map((row) => row.lastChild.textContent)";
     let states = || page.evaluate_with(script, vec![json!(label)]);
     let shown = page.wait(|| (states() == json!([state])).then_some(()));

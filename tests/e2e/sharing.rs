@@ -113,6 +113,8 @@ fn sharing_a_quiz_leaves_out_the_name_and_the_answers() {
         );
         if quiz == custom_quiz {
             page.find("button", "Finish").click();
+        } else {
+            page.find("button", "Submit your answers").click();
         }
         page.find("textbox", "Your name").press("Lovelace");
         let has_name = |link: &String| link.contains("by.Lovelace");
@@ -140,7 +142,9 @@ fn sharing_an_exercise_includes_the_solution_only_on_request() {
     page.find("heading", "Get two leaders at the same time");
     page.click_node_menu_item("B", "Isolate");
     page.evaluate("return window.quorate.seek(2000)");
+    page.find("button", "Submit your work").click();
     page.find("textbox", "Your name").press("Lovelace");
+    page.find("button", "Close").click();
     page.find("button", "Share").click();
     let texts = shared_texts(&page);
     assert!(texts.iter().all(|it| !it.contains("B-ACDE") && !it.contains("Lovelace")), "{texts:?}");

@@ -117,13 +117,23 @@ fn clause_row(
         <li>
             <span aria-live="polite">
                 if is_next {
-                    <strong>{ tr!(sim, "Next goal: ") }</strong>
+                    <strong>{ instruction(sim, &label, count.needed) }</strong>
+                } else {
+                    { label }
                 }
-                { label }
             </span>
             <span class="goal-slots wrap-row" aria-hidden="true">{ for slots }</span>
             <b {class}>{ state }</b>
         </li>
+    }
+}
+
+/// Words a clause as the next thing to do. Its label either names a count or is a statement.
+fn instruction(sim: &SimulatorContext, label: &str, needed: usize) -> String {
+    if needed > 1 {
+        tr!(sim, "Increase “{label}” to {needed}")
+    } else {
+        tr!(sim, "Make this true: {label}")
     }
 }
 

@@ -11,7 +11,9 @@ use quorate_lesson::{Assignment, Exercise, Judgment, Rejection};
 use quorate_player::{Command, Session};
 use quorate_scenario::describe_action;
 use quorate_simulator::ScheduledAction;
-use yew::{Html, Properties, component, hook, html, use_effect_with, use_mut_ref, use_state_eq};
+use yew::{
+    Callback, Html, Properties, component, hook, html, use_effect_with, use_mut_ref, use_state_eq,
+};
 
 use super::checklist::{goal_rows, limits_line};
 use super::submission_form::SolvedExercise;
@@ -28,6 +30,8 @@ const LOOK_AHEAD: Tick = 5 * SECOND;
 #[derive(Properties, PartialEq)]
 pub(super) struct GoalProgressProps {
     pub(super) assignment: Rc<Assignment>,
+    /// Called when the first solution appears.
+    pub(super) onsolved: Callback<()>,
 }
 
 /// The shortest solution so far. It is retained while the student continues to experiment.
@@ -80,13 +84,15 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
             <div role="status" class="task-status stack is-compact">
                 if let Some(solution) = &*best_solution {
                     { success_message(&sim, exercise, solution) }
-                    { next_exercise(&sim, assignment) }
                 }
                 { unsolved_reason(&sim, assignment, exercise, grade, student_actions) }
             </div>
             if let Some(Solution { actions, tick }) = &*best_solution {
-                <SolvedExercise assignment={assignment.clone()} actions={actions.clone()}
-                    tick={*tick} />
+                <SolutionActions onshow={props.onsolved.clone()}>
+                    <SolvedExercise assignment={assignment.clone()} actions={actions.clone()}
+                        tick={*tick} />
+                    { next_exercise(&sim, assignment) }
+                </SolutionActions>
             }
             { goal_rows(&sim, exercise, &grade.progress_at(clock), counted_actions) }
             if exercise.control.is_some() {
@@ -107,6 +113,20 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
             <p aria-live="polite">{ is_hint_shown.then_some(hint.as_str()) }</p>
         </>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct SolutionActionsProps {
+    onshow: Callback<()>,
+    children: Html,
+}
+
+/// The row of buttons that appears with the first solution.
+#[component]
+fn SolutionActions(props: &SolutionActionsProps) -> Html {
+    let onshow = props.onshow.clone();
+    use_effect_with((), move |()| onshow.emit(()));
+    html! { <div class="task-actions">{ props.children.clone() }</div> }
 }
 
 fn control_note(is_solved: bool) -> &'static Phrase<0> {

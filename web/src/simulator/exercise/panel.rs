@@ -56,8 +56,9 @@ pub(crate) fn ExercisePanel() -> Html {
             </div>
             <p>{ text }</p>
             if assignment.exercise.is_some() {
-                <GoalProgress key={link(&assignment.handout())}
-                    assignment={assignment.clone()} />
+                // On a phone, the result replaces the task, so that the cluster stays in view.
+                <GoalProgress key={link(&assignment.handout())} assignment={assignment.clone()}
+                    onsolved={set_collapsed.reform(|()| true)} />
             } else {
                 { for questions }
                 <QuizResult assignment={assignment.clone()} />
@@ -86,7 +87,7 @@ fn footer(sim: &SimulatorContext, assignment: &Rc<Assignment>) -> Html {
     html! {
         <footer class="task-foot split-row">
             if let Some((href, title)) = next {
-                <span>
+                <span class="task-skip">
                     { tr!(sim, "Next: ") }
                     <a {href}>{ title }</a>
                 </span>

@@ -45,8 +45,37 @@ pub(super) fn SolvedExercise(attempt: &Attempt) -> Html {
                 <Deferred part={DeferredComponent::Assignment(AssignmentPart::Solution)} />
             </ContextProvider<Attempt>>
         } else {
-            <SubmissionForm ..attempt.clone() />
+            <SubmitButton label={tr!(sim, "Submit your work")}>
+                <SubmissionForm ..attempt.clone() />
+            </SubmitButton>
         }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SubmitButtonProps {
+    label: &'static str,
+    children: Html,
+}
+
+/// Opens a submission form in a dialog, so that the form takes no room from the run. A lesson's
+/// Finish button also presses this button.
+#[component]
+fn SubmitButton(SubmitButtonProps { label, children }: &SubmitButtonProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let set_open = is_open.setter().to_callback();
+    html! {
+        <>
+            <button type="button" class="button" data-finish="" aria-haspopup="dialog"
+                onclick={set_open.reform(|_: MouseEvent| true)}>
+                { *label }
+            </button>
+            if *is_open {
+                <Dialog title={*label} onclose={set_open.reform(|()| false)}>
+                    { children.clone() }
+                </Dialog>
+            }
+        </>
     }
 }
 
@@ -122,38 +151,32 @@ pub(super) fn QuizResult(attempt: &Attempt) -> Html {
             result.scroll_into_view_with_bool(false);
         }
     });
+    let submit = html! {
+        <SubmitButton label={tr!(sim, "Submit your answers")}>
+            <SubmissionForm ..attempt.clone() />
+        </SubmitButton>
+    };
     html! {
         <div class="quiz-result stack is-compact" ref={result}>
-            { quiz_result(&sim, attempt, &answer_results) }
+            { quiz_result(&sim, &answer_results, submit) }
         </div>
     }
 }
 
-/// Renders a button for submitting the answers to a lesson's questions. The form opens in a dialog,
-/// because it may not fit in the lesson strip. The lesson's Finish button also opens the dialog.
+/// Renders a button for submitting the answers to a lesson's questions.
 #[component]
 pub(super) fn SubmitAnswers(attempt: &Attempt) -> Html {
     let sim = use_simulator();
-    let (answer_results, is_open) = (use_answer_results(&sim, attempt), use_state_eq(|| false));
-    let set_open = is_open.setter().to_callback();
-    if answer_results.is_empty() {
-        return Html::default();
-    }
-    let label = tr!(sim, "Submit your answers");
+    let answer_results = use_answer_results(&sim, attempt);
+    let form = html! { <SubmissionForm ..attempt.clone() /> };
     html! {
-        <>
-            <p class="story-next">
-                <button type="button" class="button" data-finish="" aria-haspopup="dialog"
-                    onclick={set_open.reform(|_: MouseEvent| true)}>
-                    { label }
-                </button>
-            </p>
-            if *is_open {
-                <Dialog title={label} onclose={set_open.reform(|()| false)}>
-                    { quiz_result(&sim, attempt, &answer_results) }
-                </Dialog>
-            }
-        </>
+        if !answer_results.is_empty() {
+            <div>
+                <SubmitButton label={tr!(sim, "Submit your answers")}>
+                    { quiz_result(&sim, &answer_results, form) }
+                </SubmitButton>
+            </div>
+        }
     }
 }
 
@@ -168,8 +191,8 @@ fn use_answer_results(sim: &SimulatorContext, attempt: &Attempt) -> Vec<Option<b
     answer_results
 }
 
-/// Renders the quiz score and the submission form once every question is answered.
-fn quiz_result(sim: &SimulatorContext, attempt: &Attempt, answer_results: &[Option<bool>]) -> Html {
+/// Renders the quiz score and the submission controls once every question is answered.
+fn quiz_result(sim: &SimulatorContext, answer_results: &[Option<bool>], controls: Html) -> Html {
     let count = |expected| answer_results.iter().filter(|mark| **mark == expected).count();
     let (unanswered, correct) = (count(None), count(Some(true)));
     html! {
@@ -190,7 +213,7 @@ fn quiz_result(sim: &SimulatorContext, attempt: &Attempt, answer_results: &[Opti
                 )
                     .render(sim.language()) }
             </h3>
-            <SubmissionForm ..attempt.clone() />
+            { controls }
         }
     }
 }

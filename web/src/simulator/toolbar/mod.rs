@@ -83,11 +83,11 @@ pub(crate) fn Toolbar() -> Html {
             if is_partitioning {
                 <p class="tool-help wrap-row">
                     <span>
-                        { tr!(
-                            sim,
-                            "Draw a line between nodes, or mark one side with the arrow keys and M \
-                             and press Enter."
-                        ) }
+                        { tr!(sim, "Draw a line between nodes.") }
+                        <span class="needs-keyboard">
+                            { " " }
+                            { tr!(sim, "Or mark one side with the arrow keys and M, then Enter.") }
+                        </span>
                     </span>
                 </p>
             }
