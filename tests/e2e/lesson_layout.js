@@ -2,8 +2,8 @@
 const problems = [];
 const all = (css) => [...document.querySelectorAll(css)].filter((it) => it.checkVisibility());
 const name = (it) => `${it.className || it.tagName} "${it.textContent.slice(0, 30)}"`;
-// In a narrow window, the two pictures of a comparison scroll inside `.stages`.
-const parts = all(`.stages, :is(.story-picture, .story-tabs):not(.stages *),
+// The tabs lie within their picture, and the pictures of a comparison may share one place.
+const parts = all(`.stages, .story-picture:not(.stages *),
     .story-strip, .story-bar button,
     .story-progress > *, .topbar .button, .topbar .home, .picker-title`);
 parts.forEach((part, index) => {

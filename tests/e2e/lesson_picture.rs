@@ -34,11 +34,55 @@ fn phrases_and_elements_share_their_numbers() {
         page.select(".story-cluster:not([hidden]) [data-mark='1']");
         page.audit_in_full_tier();
     }
-    let page = PageBuilder::new(&url).phone().open();
+    let page = PageBuilder::new(&format!("?embed=1{url}")).size(358, 480).open();
     page.select(".story-tabs button:has([data-number='2'])").click();
     page.select(".story-tabs [data-number='1']");
     page.select("#lesson-view [data-mark='2']");
     page.audit_in_full_tier();
+}
+
+#[test]
+fn a_phone_shows_the_cluster_above_a_diagram() {
+    let page = PageBuilder::new("#/lab?preset=raft/election&stop=1").size(390, 844).open();
+    let cluster = page.select(".story-cluster:not([hidden]):has([data-mark='2'])");
+    let (_, table_top, ..) = page.select("#lesson-view [data-mark='1']").rectangle();
+    let (_, top, _, height) = cluster.rectangle();
+    assert!(top + height < table_top);
+    // The catalog's `phone` tests assume this size.
+    let (.., width, height) = page.select(".story-picture").rectangle();
+    assert_eq!((width.round(), height.round()), (390.0, 522.0));
+    page.select(".story-views > :last-child").click();
+    page.select(".story-tabs");
+    page.select(".story-views > :last-child").click();
+    page.wait_until("both panels", "return !document.querySelector('.story-tabs')");
+}
+
+#[test]
+fn a_phone_switches_between_the_runs_of_a_comparison() {
+    let page = PageBuilder::new("#/lab?preset=vs/raft-zab&stop=4").phone().open();
+    let shown = "return [...document.querySelectorAll('.stages > .lab-stage')]
+        .filter((it) => it.checkVisibility({ visibilityProperty: true }))
+        .map((it) => it.ariaLabel).join()";
+    page.wait_until("Raft alone", &format!("{shown} === 'Raft'"));
+    page.select(".run-switch button:has([data-number='2'])").click();
+    page.wait_until("ZAB alone", &format!("{shown} === 'ZAB'"));
+    assert_eq!(page.select(".run-switch [aria-pressed=true]").text().trim(), "ZAB");
+    page.select(".run-switch [data-number='1']");
+    page.audit_in_full_tier();
+}
+
+#[test]
+fn a_slow_device_draws_a_lesson_with_its_own_layout() {
+    let page = PageBuilder::new("#/lab?preset=rumor/ten-thousand&stop=3").size(390, 844).open();
+    page.wait_for_step("rumor/ten-thousand", 3);
+    // Rendering then yields to a frame before the effects have run.
+    page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 6 }));
+    for (name, panel) in [("anti-entropy/merkle", "trees"), ("raft/log-repair", "logs")] {
+        page.evaluate(&format!("location.hash = '#/lab?preset={name}&stop=1'"));
+        page.wait_for_step(name, 1);
+        page.wait_until_settled();
+        page.select(&format!("#lesson-view [data-element='{panel}'] [data-mark='1']"));
+    }
 }
 
 #[test]

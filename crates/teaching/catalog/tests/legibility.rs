@@ -10,6 +10,8 @@ use quorate_core::{Digest, Language};
 use quorate_diagram::{Area, Font, LessonPictureOptions, Point, Shape, Size};
 use quorate_lesson::{Lesson, Storyboard};
 
+use crate::panel_layout::TAB_BAR_HEIGHT;
+
 /// Reports lanes whose messages have only just been sent, and so lie wholly after "now".
 fn premature_lanes(drawing: &Shape) -> Option<String> {
     let is_premature = |panel: &Shape| {
@@ -45,7 +47,7 @@ fn the_panels_of_every_step_have_only_the_listed_defects() {
                         size,
                         language,
                         is_second,
-                        has_tab_bar: true,
+                        tab_bar_height: Some(TAB_BAR_HEIGHT),
                         staging: step.staging,
                         highlights: &step.highlights,
                         ..Default::default()
@@ -78,7 +80,7 @@ fn an_embed_shows_highlighted_evidence_in_full() {
         let step = &example.lesson().steps[index];
         let options = LessonPictureOptions {
             size: Size::new(688.0, 320.0),
-            has_tab_bar: true,
+            tab_bar_height: Some(TAB_BAR_HEIGHT),
             staging: step.staging,
             highlights: &step.highlights,
             ..Default::default()

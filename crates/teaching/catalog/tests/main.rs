@@ -23,6 +23,7 @@ mod livelocks;
 mod openings;
 mod overviews;
 mod panel_layout;
+mod phone;
 mod scenario_actions;
 mod script_api;
 mod searches;

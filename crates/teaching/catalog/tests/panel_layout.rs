@@ -18,6 +18,8 @@ use quorate_test_tiers::by_tier;
 use crate::diagrams::play;
 
 const MOTION_FRAMES: u32 = 4;
+/// The height of the tab bar in an embed.
+pub(crate) const TAB_BAR_HEIGHT: f64 = 36.0;
 /// The size of a lesson's picture in windows of 1280×800, 1920×1080 and 1024×768.
 const STAGES: [Size; 3] =
     [Size::new(1280.0, 539.0), Size::new(1920.0, 758.0), Size::new(1024.0, 525.0)];
@@ -62,9 +64,9 @@ pub(crate) fn check_step(entry: CatalogExample, index: usize, seed: u64) {
     let mut storyboard = Storyboard::new(&lesson, &scenario);
     let describe = diagrams(scenario.setup.protocol.meta().id);
     let staging = lesson.staging(index);
-    let has_tab_bar = !seed.is_multiple_of(3);
+    let tab_bar_height = (!seed.is_multiple_of(3)).then_some(TAB_BAR_HEIGHT);
     let shared =
-        LessonPictureOptions { size, language, staging, has_tab_bar, ..Default::default() };
+        LessonPictureOptions { size, language, staging, tab_bar_height, ..Default::default() };
     let highlights = &entry.lesson().steps[index].highlights;
     let paused = LessonPictureOptions { highlights, ..shared };
     let moving = LessonPictureOptions { is_paused: false, ..shared };
@@ -87,7 +89,11 @@ pub(crate) fn check_step(entry: CatalogExample, index: usize, seed: u64) {
         let options = LessonPictureOptions { layout: in_motion.as_ref(), ..moving };
         let picture = picture_with(describe, &storyboard.timelines()[0], options);
         assert_uncovered(&picture, &options, &case);
-        assert_eq!(picture.scale, last.scale, "{case}");
+        assert_eq!((picture.scale, picture.is_tabbed), (last.scale, last.is_tabbed), "{case}");
+        // Messages that have no place at the step displace other panels while they move.
+        if !last.shows_messages && picture.shows_messages {
+            continue;
+        }
         assert!(last.cluster_area.is_none_or(|it| picture.cluster_area == Some(it)), "{case}");
         for (id, now) in cards(&picture) {
             let (_, then) = cards(&last).into_iter().find(|it| it.0 == id).expect(&case);
@@ -162,7 +168,7 @@ fn step_picture(name: &str, number: usize, size: Size, language: Language) -> Le
         language,
         staging,
         highlights,
-        has_tab_bar: true,
+        tab_bar_height: Some(TAB_BAR_HEIGHT),
         ..Default::default()
     };
     let layout =
@@ -238,7 +244,7 @@ fn a_crowded_table_names_each_node_and_defines_each_symbol_once() {
 }
 
 #[test]
-fn cramped_panels_become_tabs_and_stay_tabs_below_the_tab_bar() {
+fn cramped_panels_become_tabs() {
     for (name, step) in [("snapshots/basics", 5), ("clock-sync/round-trip", 5), ("chord/lookup", 6)]
     {
         let sizes = [Size::new(700.0, 343.0), Size::new(700.0, 291.0), STAGES[0]];

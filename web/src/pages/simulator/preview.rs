@@ -123,7 +123,7 @@ fn page(app: &AppState, logo: &str, body: &str) -> String {
 fn layout(app: &AppState, session: &SessionHandle, logo: &str) -> String {
     let (display_mode, language) = (app.presentation.display_mode, app.language());
     let picture = if session.player(Player::scene_has_diagrams) {
-        "story-picture has-diagrams is-loading"
+        "story-picture is-loading"
     } else {
         "stage"
     };

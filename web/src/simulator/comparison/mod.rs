@@ -7,14 +7,12 @@ mod answers;
 mod difference;
 mod fault_track;
 
-use quorate_core::staging::SECOND_RUN;
-use quorate_core::{Argument, phrase, text};
-use quorate_player::{Mode, Session};
+use quorate_core::staging::{Highlight, SECOND_RUN};
+use quorate_core::{Argument, phrase, text, tr};
+use quorate_player::{Mode, Player, Scene, Session};
 use quorate_simulator::PropertyStatus;
-use web_sys::Element;
 use yew::{
     Callback, ContextProvider, FocusEvent, Html, PointerEvent, component, html, use_effect_with,
-    use_node_ref,
 };
 
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -32,32 +30,64 @@ pub(crate) use fault_track::FaultTrack;
 #[component]
 pub(crate) fn Comparison() -> Html {
     let sim = use_simulator();
-    // On a phone, a lesson has room for one picture at a time, so go to the first highlight.
-    let stages = use_node_ref();
-    let side = match sim.scene().highlights.first() {
-        Some(highlight) if highlight.elements.starts_with(SECOND_RUN) => Some(Side::Second),
-        Some(_) => Some(Side::First),
-        None => sim.current_step().map(|step| step.side()),
-    };
+    // A narrow window has room for one run at a time, so each scene opens on the run it is about.
+    let Scene { step, is_paused, .. } = sim.scene();
     let dispatcher = sim.app.dispatcher();
-    use_effect_with((stages.clone(), side), move |(stages, side)| {
-        if let Some((stages, side)) = stages.cast::<Element>().zip(*side) {
-            dispatcher.dispatch(AppAction::SetSide(side));
-            stages.set_scroll_top(if side == Side::First { 0 } else { stages.scroll_height() });
+    use_effect_with((subject(&sim), step, is_paused), move |(side, ..)| {
+        if let Some(side) = side {
+            dispatcher.dispatch(AppAction::SetSide(*side));
         }
     });
     html! {
         <>
-            <div class="stages" ref={stages}>
+            <div class="stages">
                 if has_toolbar(&sim) && sim.mode() != Mode::Lesson {
                     <Deferred part={DeferredComponent::Toolbar} />
                 }
+                <div class="segmented run-switch" role="group" aria-label={tr!(sim, "Run shown")}>
+                    { for sim.sides().map(run_button) }
+                </div>
                 { for sim.sides().map(side_view) }
             </div>
             if !sim.app.presentation.is_embedded() {
                 <DesignComparison />
             }
         </>
+    }
+}
+
+/// The run with the first highlight of the current step or, during motion, of the next one.
+fn subject(sim: &SimulatorContext) -> Option<Side> {
+    let Scene { step, highlights, is_paused, .. } = sim.scene();
+    let lesson = sim.player(Player::lesson)?;
+    let highlights = if is_paused { &highlights } else { lesson.scene(step)?.1 };
+    match highlights.first() {
+        Some(highlight) => highlighted_sides(highlight).next(),
+        None => sim.current_step().map(|step| step.side()),
+    }
+}
+
+fn highlighted_sides(highlight: &Highlight) -> impl Iterator<Item = Side> {
+    highlight
+        .patterns()
+        .map(|it| if it.starts_with(SECOND_RUN) { Side::Second } else { Side::First })
+}
+
+/// Renders the button that shows a run. For the hidden run, it has the numbers of the highlights.
+fn run_button(sim: &SimulatorContext) -> Html {
+    let side = sim.session.side();
+    let highlights = (1_usize..).zip(sim.scene().highlights);
+    let hidden = highlights.filter(|(_, highlight)| {
+        !sim.is_active() && highlighted_sides(highlight).any(|it| it == side)
+    });
+    html! {
+        <button type="button" aria-pressed={sim.is_active().to_string()}
+            onclick={sim.dispatch_on_click(AppAction::SetSide(side))}>
+            { for hidden.map(|(number, _)| html! { <i data-number={number.to_string()} /> }) }
+            <span class="line-clamp">
+                <b>{ sim.tr(sim.session.read(Session::meta).title) }</b>{ " " }{ subtitle(sim) }
+            </span>
+        </button>
     }
 }
 
@@ -80,14 +110,12 @@ fn side_view(sim: &SimulatorContext) -> Html {
     let name = sim.tr(sim.session.read(Session::meta).title);
     let subtitle = subtitle(sim);
     let class = if sim.is_active() { "lab-stage is-active" } else { "lab-stage" };
-    // In a narrow embed, the names are tabs.
-    let tabindex = sim.app.presentation.is_embedded().then_some("0");
     html! {
         <ContextProvider<SimulatorContext> context={sim.clone()}>
             <section {class} aria-label={name}
                 onpointerdown={activate.reform(|_: PointerEvent| ())}
                 onfocusin={activate.reform(|_: FocusEvent| ())}>
-                <header class="stage-name flex-row" {tabindex}>
+                <header class="stage-name flex-row">
                     <h2>{ name }</h2>
                     <p class="meta line-clamp" title={subtitle.clone()}>{ subtitle }</p>
                     { (sim.mode() == Mode::Exercise).then(|| exercise_requirement(sim)) }

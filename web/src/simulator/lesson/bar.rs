@@ -70,10 +70,12 @@ pub(crate) fn LessonBar() -> Html {
     }
 }
 
-/// Renders the switch between the step's diagrams and the cluster view, if the two differ.
+/// Renders the switch between the step's diagrams and the cluster view, if the two differ. A phone
+/// has room only for the cluster's button, so that button also switches back.
 fn view_switch(sim: &SimulatorContext) -> Option<Html> {
-    let button = |label, shows_cluster: bool| {
-        let is_pressed = sim.app.run.lesson_shows_cluster == shows_cluster;
+    let button = |label, is_cluster: bool| {
+        let is_pressed = sim.app.run.lesson_shows_cluster == is_cluster;
+        let shows_cluster = is_cluster && !is_pressed;
         html! {
             <button type="button" aria-pressed={is_pressed.to_string()}
                 onclick={sim.dispatch_on_click(AppAction::ShowLessonCluster(shows_cluster))}>

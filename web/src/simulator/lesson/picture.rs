@@ -17,9 +17,13 @@ use crate::simulator::diagram_surface::{Draw, Drawing, describe, use_surface};
 use crate::simulator::rendering::PRESENTATION_SCALES;
 use crate::state::{AppAction, DisplayMode, Side, Tool};
 
+/// The space for `.story-tabs`, in pixels.
+const TAB_BAR_HEIGHT: f64 = 52.0;
+const EMBEDDED_TAB_BAR_HEIGHT: f64 = 36.0;
+
 #[derive(PartialEq, Default)]
 struct Tabs {
-    /// Empty if all panels fit side by side.
+    /// Empty if the panels fit together.
     all: Vec<PictureTab>,
     active: String,
 }
@@ -60,6 +64,11 @@ fn draw(
 ) -> Draw {
     let Scene { step, staging, highlights, subjects, is_paused } = sim.scene();
     let subjects: Vec<_> = subjects.iter().collect();
+    let tab_bar_height = match sim.app.presentation.display_mode {
+        DisplayMode::Slide => None,
+        DisplayMode::Full => Some(TAB_BAR_HEIGHT),
+        _ => Some(EMBEDDED_TAB_BAR_HEIGHT),
+    };
     let options = LessonPictureOptions {
         language: sim.language(),
         staging,
@@ -67,7 +76,7 @@ fn draw(
         is_second: sim.session.side() == Side::Second,
         selection: sim.selection(),
         animates: sim.app.animates(),
-        has_tab_bar: sim.app.presentation.display_mode != DisplayMode::Slide,
+        tab_bar_height,
         draws_cluster: false,
         ..LessonPictureOptions::default()
     };

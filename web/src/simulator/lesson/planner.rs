@@ -18,6 +18,7 @@ struct Key {
     step: usize,
     size: Size,
     language: Language,
+    is_paused: bool,
     tab: Option<String>,
     highlights: Vec<Highlight>,
 }
@@ -51,9 +52,9 @@ impl Planner {
         step: usize,
         options: LessonPictureOptions<'_>,
     ) -> Option<&LessonLayout> {
-        let LessonPictureOptions { size, language, tab, highlights, .. } = options;
-        let tab = tab.map(str::to_owned);
-        let key = Some(Key { step, size, language, tab, highlights: highlights.to_vec() });
+        let LessonPictureOptions { size, language, is_paused, tab, highlights, .. } = options;
+        let (tab, highlights) = (tab.map(str::to_owned), highlights.to_vec());
+        let key = Some(Key { step, size, language, is_paused, tab, highlights });
         if self.key != key {
             self.key = key;
             self.layout = self.plan(step, options);

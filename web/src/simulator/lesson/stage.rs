@@ -44,11 +44,7 @@ pub(crate) fn LessonStage() -> Html {
     use_course_tasks(&sim);
     let has_diagrams = sim.player(Player::scene_has_diagrams);
     let is_loading = has_diagrams && place.is_none();
-    let class = classes!(
-        "story-picture",
-        has_diagrams.then_some("has-diagrams"),
-        is_loading.then_some("is-loading"),
-    );
+    let class = classes!("story-picture", is_loading.then_some("is-loading"));
     html! {
         <>
             <div {class} aria-busy={is_loading.to_string()}>

@@ -1,6 +1,6 @@
 //! Divides a frame among up to three panels, according to their demands.
 
-use super::demand::Demand;
+use super::demand::{Demand, Slot};
 use crate::Area;
 
 /// A split gives the first part this percentage of the space.
@@ -140,4 +140,27 @@ pub(super) fn arrange(frame: Area, gap: f64, demands: &[Demand]) -> Vec<Area> {
         }
     }
     best.1[..count].to_vec()
+}
+
+/// Returns a frame for each panel, from top to bottom. Each gets its compact height, and the rest
+/// goes a unit at a time to the panel that is furthest from its comfortable height.
+pub(super) fn stack(frame: Area, gap: f64, slots: &[Slot]) -> Vec<Area> {
+    let mut heights: Vec<_> = slots.iter().map(|it| it.compact_height).collect();
+    let spare = frame.height() + gap - heights.iter().map(|it| it + gap).sum::<f64>();
+    for _ in 0..spare as usize {
+        let growing = heights.iter_mut().zip(slots).filter(|it| *it.0 < it.1.demand.max.height);
+        let shares =
+            growing.map(|(height, slot)| (*height / slot.demand.comfortable.height, height));
+        match shares.min_by(|one, other| one.0.total_cmp(&other.0)) {
+            Some((_, height)) => *height += 1.0,
+            None => break,
+        }
+    }
+    let mut top = frame.top;
+    let place = |height: f64| {
+        let area = Area { top, bottom: top + height, ..frame };
+        top = area.bottom + gap;
+        area
+    };
+    heights.into_iter().map(place).collect()
 }

@@ -8,7 +8,7 @@ use quorate_simulator::Timeline;
 use super::canvas::{Canvas, Scene, plain};
 use super::lesson_layout::{Viewport, WIDE_PICTURE};
 use super::lesson_picture::{LessonPictureOptions, read_panels};
-use super::panel::{card_height, verdict_height};
+use super::panel::{card_height, compact_height, verdict_height};
 use super::{comparison, matrix_fit};
 use crate::Size;
 
@@ -25,6 +25,8 @@ const UNKNOWN_CONTENT: Size = Size::new(540.0, 360.0);
 const BARE_CLUSTER: Size = Size::new(460.0, 320.0);
 /// The same with a partition, beside which the labels of the blocked messages need room.
 const DIVIDED_CLUSTER: Size = Size::new(680.0, 320.0);
+/// The smallest legible height of the cluster view on a phone, with up to three nodes and more.
+const COMPACT_CLUSTER_HEIGHTS: (f64, f64) = (200.0, 240.0);
 /// The width that lanes need for each differently labeled message of one kind.
 const ATTEMPT_WIDTH: f64 = 140.0;
 /// Lanes with no more messages, events and spans than this gain nothing from more width.
@@ -73,7 +75,9 @@ pub(super) struct Slot {
     pub(super) demand: Demand,
     /// The height that the content can fill at this step. The demand also covers nearby steps.
     pub(super) content_height: f64,
-    /// The height of the verdict on its own, or 0 unless it is highlighted in a tabbed picture.
+    /// In a narrow picture, the smallest height that shows the figure and its highlights unscaled.
+    pub(super) compact_height: f64,
+    /// The height of the verdict on its own, or 0 unless it is highlighted in a narrow picture.
     pub(super) verdict_height: f64,
     /// The numbers of the step's highlights in the panel.
     pub(super) marks: Vec<usize>,
@@ -100,6 +104,7 @@ impl Slot {
             title: plain(title),
             demand,
             content_height: demand.max.height,
+            compact_height: demand.height_min,
             verdict_height: 0.0,
             marks,
             is_band: false,
@@ -114,7 +119,8 @@ impl Slot {
         let staging = scene.options.staging;
         let is_divided = !staging.past_messages.is_empty()
             && scene.run.record.cuts().next_back().is_some_and(|it| it.healed_at.is_none());
-        let size = match scene.run.state.processes.len() {
+        let nodes = scene.run.state.processes.len();
+        let size = match nodes {
             ..=2 => Size::new(340.0, 240.0),
             4..=5 if is_bare && is_divided => DIVIDED_CLUSTER,
             3..=5 if is_bare => BARE_CLUSTER,
@@ -122,24 +128,35 @@ impl Slot {
             4..=NODES_MAX => Size::new(640.0, 420.0),
             _ => Size::new(440.0, 400.0),
         };
-        Self::new(scene, CLUSTER_PANEL, tr!(scene.run, "Cluster"), true, Demand::elastic(size))
+        let (few, many) = COMPACT_CLUSTER_HEIGHTS;
+        let title = tr!(scene.run, "Cluster");
+        Self {
+            compact_height: if nodes <= 3 { few } else { many },
+            ..Self::new(scene, CLUSTER_PANEL, title, true, Demand::elastic(size))
+        }
     }
 
     fn panel(scene: Scene<'_>, panel: &Panel, violation: Option<&Tile>) -> Self {
-        let Viewport { frame, is_tabbed, .. } = Viewport::new(scene.options.size, 1.0);
+        let Viewport { frame, is_narrow, .. } = Viewport::new(scene.options.size, 1.0);
         // A user's own lesson has no staging, and its run may be too long to look ahead.
-        let demand = if scene.options.staging.panels.is_empty() {
+        let is_unknown = scene.options.staging.panels.is_empty();
+        let demand = if is_unknown {
             Demand::elastic(UNKNOWN_CONTENT)
         } else {
             measure(scene, panel, violation, frame.width())
         };
-        let verdict = is_tabbed.then(|| verdict_height(scene, panel, frame.width()));
-        Self {
-            verdict_height: verdict.unwrap_or(0.0),
+        let mut slot = Self {
             is_band: is_band(panel),
             is_blank: is_blank(panel) && violation.is_none(),
             ..Self::new(scene, &panel.id, &panel.title, has_traffic(panel), demand)
+        };
+        if is_narrow {
+            slot.verdict_height = verdict_height(scene, panel, frame.width());
+            if !is_unknown {
+                slot.compact_height = compact_height(scene, panel, violation, frame.width()).ceil();
+            }
         }
+        slot
     }
 }
 

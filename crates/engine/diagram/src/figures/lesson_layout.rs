@@ -1,20 +1,22 @@
 //! Decides which panels of a lesson step are shown, where, and at what scale.
 //!
 //! The layout follows the content at the steps and not at the moment being drawn, so the panels
-//! keep their places while the lesson plays.
+//! keep their places while the lesson plays. The exception is a step that has no room for its
+//! messages: they take the place of other panels while they move.
 
 use std::cmp::Reverse;
 
+use quorate_core::CompactSort;
 use quorate_core::staging::{CLUSTER_PANEL, Highlight, Staging};
 
 use super::LessonPictureOptions;
-use super::arrangement::{arrange, blank, shortfall};
+use super::arrangement::{arrange, blank, shortfall, stack};
 use super::canvas::area;
 use super::demand::{PANELS_MAX, PanelDemands, Slot};
 use crate::{Area, Size};
 
-/// Below this width, one panel is shown at a time. `lesson-strip.css` uses the same width.
-const TABBED_WIDTH: f64 = 560.0;
+/// Below this width, panels are stacked or become tabs. `lesson.css` uses the same width.
+const NARROW_WIDTH: f64 = 560.0;
 /// The smallest size that is laid out. A smaller picture is scaled down.
 const SIZE_MIN: Size = Size::new(300.0, 200.0);
 /// Between these widths, the smallest text grows from 12 to 21 pixels.
@@ -35,8 +37,6 @@ const ZOOM_BLANK_MAX: f64 = 0.08;
 /// The shortfall that makes one of two, or of three, panels cramped.
 const CRAMPED_OF_TWO: f64 = 0.4;
 const CRAMPED_OF_THREE: f64 = 0.2;
-/// The heights at which a picture is tested for cramped panels.
-const TAB_HEIGHTS: [f64; 7] = [260.0, 300.0, 350.0, 420.0, 510.0, 620.0, 760.0];
 /// The heights that a picture needs for a band without a highlight, and for the verdicts of
 /// hidden tabs.
 const UNMARKED_BAND_HEIGHT: f64 = 384.0;
@@ -52,9 +52,11 @@ pub(super) struct Viewport {
     /// The number of pixels per unit.
     pub(super) scale: f64,
     pub(super) size: Size,
+    /// The lower edge of the tab bar, or 0 without one.
+    pub(super) top: f64,
     /// The area inside the margins.
     pub(super) frame: Area,
-    pub(super) is_tabbed: bool,
+    pub(super) is_narrow: bool,
     gap: f64,
 }
 
@@ -70,7 +72,7 @@ impl Viewport {
         let is_roomy = size.width >= ROOMY_SIZE.width && size.height >= ROOMY_SIZE.height;
         let gap = if is_roomy { 12.0 } else { 8.0 };
         let frame = area(0.0, 0.0, size.width, size.height).expanded(-gap);
-        Self { scale, size, frame, is_tabbed: width < TABBED_WIDTH, gap }
+        Self { scale, size, top: 0.0, frame, is_narrow: width < NARROW_WIDTH, gap }
     }
 }
 
@@ -82,6 +84,7 @@ pub struct LessonLayout {
     /// The hidden tabs whose highlighted verdicts appear below the active one.
     pub(super) verdicts: Vec<(String, Area)>,
     pub(super) tabs: Vec<Slot>,
+    pub(super) is_tabbed: bool,
     pub(super) active_tab: String,
 }
 
@@ -169,17 +172,22 @@ impl LessonLayout {
         let mut tabs = slots.clone();
         // The question after a step has highlights of its own.
         slots.iter_mut().for_each(|it| it.marks.extend(options.marks_in(&it.id)));
-        let mut viewport = Viewport::new(options.size, 1.0);
-        viewport.is_tabbed =
-            viewport.is_tabbed || options.has_tab_bar && needs_tabs(options.size, &slots);
+        let viewport = Viewport::new(options.size, 1.0);
+        let stacked = stacked_panels(&slots, viewport, options);
+        let is_tabbed = stacked.is_none() && (viewport.is_narrow || needs_tabs(&slots, options));
+        let active = active_tab(&tabs, &cluster, options, is_tabbed).clone();
         if tabs.iter().all(|it| it.id != CLUSTER_PANEL) {
             tabs.push(cluster.clone());
         }
-        let active = active_tab(&tabs, options, viewport.is_tabbed).unwrap_or(&cluster).clone();
         let active_tab = active.id.clone();
-        let mut layout = Self { tabs, active_tab, ..Self::empty(viewport) };
-        if viewport.is_tabbed {
-            layout.place_tab(active, slots);
+        let mut layout = Self { tabs, is_tabbed, active_tab, ..Self::empty(viewport) };
+        if let Some(slots) = stacked {
+            let frames = stack(viewport.frame, viewport.gap, &slots);
+            layout.places.extend(slots.into_iter().zip(frames));
+            return layout;
+        }
+        if is_tabbed {
+            layout.place_tab(active, slots, options.tab_bar_height.unwrap_or(0.0));
             return layout;
         }
         if options.tab == Some(CLUSTER_PANEL) {
@@ -199,10 +207,14 @@ impl LessonLayout {
 
     fn empty(viewport: Viewport) -> Self {
         let (places, verdicts, tabs) = (Vec::new(), Vec::new(), Vec::new());
-        Self { viewport, places, verdicts, tabs, active_tab: String::new() }
+        Self { viewport, places, verdicts, tabs, is_tabbed: false, active_tab: String::new() }
     }
 
-    fn place_tab(&mut self, active: Slot, mut slots: Vec<Slot>) {
+    fn place_tab(&mut self, active: Slot, mut slots: Vec<Slot>, bar_height: f64) {
+        if self.tabs.len() > 1 {
+            self.viewport.top = bar_height / self.viewport.scale;
+            self.viewport.frame.top += self.viewport.top;
+        }
         let mut frame = self.viewport.frame;
         slots.retain(|it| it.id != active.id && !it.is_band);
         // A band is too small to have the screen to itself.
@@ -263,15 +275,63 @@ impl LessonLayout {
     }
 }
 
-/// True if the panels are cramped at this height or a greater one. The tab bar takes height from
-/// the picture, so it would flicker if a lower picture could ever do without it.
-fn needs_tabs(pixels: Size, slots: &[Slot]) -> bool {
-    let mut heights = TAB_HEIGHTS.into_iter().filter(|it| *it >= pixels.height);
-    pixels.width < WIDE_PICTURE
-        && heights.any(|height| {
-            let viewport = Viewport::new(Size { height, ..pixels }, 1.0);
-            LessonLayout::empty(viewport).place_all(slots.to_vec(), true)
-        })
+/// The panels that a narrow picture shows from top to bottom, or `None` if it shows one at a time.
+fn stacked_panels(
+    slots: &[Slot],
+    viewport: Viewport,
+    options: &LessonPictureOptions<'_>,
+) -> Option<Vec<Slot>> {
+    // A still has a picture for each tab, and the user who chooses the cluster wants it large.
+    if !viewport.is_narrow || options.tab_bar_height.is_none() || options.tab == Some(CLUSTER_PANEL)
+    {
+        return None;
+    }
+    let mut stacked = fill(slots, viewport, &|it| !it.marks.is_empty())?;
+    if stacked.len() < 2 || options.tab.is_some_and(|id| stacked.iter().all(|it| it.id != id)) {
+        return None;
+    }
+    if options.is_moving()
+        && !stacked.iter().any(|it| it.has_traffic)
+        && let Some(traffic) = slots.iter().find(|it| it.has_traffic)
+    {
+        stacked = fill(slots, viewport, &|it| it.id == traffic.id).unwrap_or(stacked);
+    }
+    // The order does not depend on the highlights, so that it lasts from one step to the next.
+    let position = |slot: &Slot| slots.iter().position(|it| it.id == slot.id);
+    stacked.compact_sort_by_key(|it| (!it.is_band, !it.has_traffic, position(it)));
+    Some(stacked)
+}
+
+/// Chooses the required panels, and then the messages and a second panel if there is room. Returns
+/// `None` if the required ones do not fit above each other.
+fn fill(
+    slots: &[Slot],
+    Viewport { frame, gap, .. }: Viewport,
+    is_required: &dyn Fn(&Slot) -> bool,
+) -> Option<Vec<Slot>> {
+    let mut by_priority = slots.to_vec();
+    by_priority.compact_sort_by_key(|it| (!is_required(it), !it.has_traffic, it.marks.is_empty()));
+    let (mut chosen, mut room) = (Vec::<Slot>::new(), frame.height());
+    for slot in by_priority {
+        let adds_traffic = slot.has_traffic && !chosen.iter().any(|it| it.has_traffic);
+        let is_wanted = is_required(&slot) || adds_traffic || chosen.len() < 2 && !slot.is_blank;
+        if is_wanted && slot.compact_height <= room {
+            room -= slot.compact_height + gap;
+            chosen.push(slot);
+        } else if is_required(&slot) {
+            return None;
+        }
+    }
+    Some(chosen)
+}
+
+/// True if the panels are cramped, and the user can switch between tabs.
+fn needs_tabs(slots: &[Slot], options: &LessonPictureOptions<'_>) -> bool {
+    let Some(bar_height) = options.tab_bar_height else { return false };
+    // The bar has a cost of its own, so it is not worth showing for a lack of less than its height.
+    let size = Size { height: options.size.height + bar_height, ..options.size };
+    size.width < WIDE_PICTURE
+        && LessonLayout::empty(Viewport::new(size, 1.0)).place_all(slots.to_vec(), true)
 }
 
 /// Enlarges sparse content. The whole picture is scaled, so that all of its text grows alike.
@@ -295,17 +355,25 @@ fn enlarged(pixels: Size, slots: &[Slot]) -> Option<Viewport> {
     })
 }
 
-/// The user's choice, or else the tab with the most highlights, or else the main panel.
+/// The user's choice, or else the moving messages, the most highlights, or the main panel.
 fn active_tab<'a>(
-    tabs: &'a [Slot],
+    staged: &'a [Slot],
+    cluster: &'a Slot,
     options: &LessonPictureOptions<'_>,
     is_tabbed: bool,
-) -> Option<&'a Slot> {
+) -> &'a Slot {
+    if let Some(chosen) = staged.iter().chain([cluster]).find(|it| options.tab == Some(&it.id)) {
+        return chosen;
+    }
     let rank = |marks: &[usize]| is_tabbed.then(|| (Reverse(marks.len()), marks.first().copied()));
-    tabs.iter().min_by_key(|it| {
-        let is_chosen = options.tab == Some(it.id.as_str());
-        (!is_chosen, rank(&options.marks_in(&it.id)), rank(&it.marks), it.is_band)
-    })
+    let main = staged.iter().find(|it| !it.is_band);
+    let active = staged.iter().min_by_key(|it| {
+        // The tab of a band also shows the main panel.
+        let shown = if it.is_band { main.unwrap_or(it) } else { it };
+        let hides_messages = is_tabbed && options.is_moving() && !shown.has_traffic;
+        (hides_messages, rank(&options.marks_in(&it.id)), rank(&it.marks), it.is_band)
+    });
+    active.unwrap_or(cluster)
 }
 
 /// The last supporting panel without a highlight. Panels with moving messages are kept longest.

@@ -50,8 +50,9 @@ pub struct LessonPictureOptions<'a> {
     /// The active tab, which by default has the most highlights. At any width, the cluster's tab
     /// makes the cluster the main panel.
     pub tab: Option<&'a str>,
-    /// True if the user can switch tabs, so that cramped panels may become tabs at any width.
-    pub has_tab_bar: bool,
+    /// The pixels that a tabbed picture leaves free at its top, if the caller draws a tab bar
+    /// there. Cramped panels may then become tabs at any width.
+    pub tab_bar_height: Option<f64>,
     /// False if the caller draws the cluster view in [`LessonPicture::cluster_area`].
     pub draws_cluster: bool,
     /// The user's latest request, which has its own color.
@@ -77,7 +78,7 @@ impl Default for LessonPictureOptions<'_> {
             animates: true,
             is_paused: true,
             tab: None,
-            has_tab_bar: false,
+            tab_bar_height: None,
             draws_cluster: true,
             request: None,
             emphasis: None,
@@ -86,6 +87,11 @@ impl Default for LessonPictureOptions<'_> {
 }
 
 impl LessonPictureOptions<'_> {
+    /// With reduced motion, a lesson jumps to its next step.
+    pub(super) const fn is_moving(&self) -> bool {
+        self.animates && !self.is_paused
+    }
+
     pub(super) fn shows_violations(&self) -> bool {
         !self.staging.hides(ClusterDetail::Notes)
     }
@@ -132,6 +138,8 @@ pub struct LessonPicture {
     pub tabs: Vec<PictureTab>,
     /// True if only the active tab's panel is shown.
     pub is_tabbed: bool,
+    /// True if the cluster view or another panel with moving messages has a place.
+    pub shows_messages: bool,
     /// The ID of the active tab, or of the main panel if the picture is not tabbed.
     pub active_tab: String,
     /// The text alternative, with one line per element.
@@ -222,7 +230,7 @@ impl LessonPicture {
         timeline: &Timeline,
         layout: &LessonLayout,
     ) -> Self {
-        let Viewport { scale, size, is_tabbed, .. } = layout.viewport;
+        let Viewport { scale, size, .. } = layout.viewport;
         let tab = |slot: &Slot| PictureTab {
             id: slot.id.clone(),
             title: plain(find(panels, &slot.id).map_or(&slot.title, |it| &it.title)),
@@ -244,7 +252,8 @@ impl LessonPicture {
             cluster_area,
             scale,
             tabs,
-            is_tabbed,
+            is_tabbed: layout.is_tabbed,
+            shows_messages: scene.has_traffic,
             active_tab,
             description,
             targets,
@@ -300,7 +309,8 @@ fn draw_places(
     for (slot, frame) in places {
         if slot.id == CLUSTER_PANEL || is_empty && cluster.is_none() && !slot.is_band {
             let has_card = places.len() + verdicts.len() > 1;
-            let frame = if has_card { *frame } else { Area::at(Point::default(), viewport.size) };
+            let whole = Area { top: viewport.top, ..Area::at(Point::default(), viewport.size) };
+            let frame = if has_card { *frame } else { whole };
             sheet.shapes.extend(has_card.then(|| Shape::rect("fig-stage", frame, CARD_RADIUS)));
             draw_cluster(sheet, scene, timeline, frame);
             cluster = Some(frame);

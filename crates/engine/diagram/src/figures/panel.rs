@@ -183,6 +183,20 @@ pub(super) fn card_height(
     canvas.y + 2.0 * padding.y
 }
 
+/// The smallest height at which [`Sheet::add`] does not shrink a panel.
+pub(super) fn compact_height(
+    scene: Scene<'_>,
+    panel: &Panel,
+    violation: Option<&Tile>,
+    width: f64,
+) -> f64 {
+    let padding = padding(width);
+    let mut canvas = Canvas::new(scene, panel, width - 2.0 * padding.x);
+    (canvas.bottom, canvas.is_compact) = (Some(0.0), true);
+    draw(&mut canvas, violation, true);
+    canvas.y + 2.0 * padding.y
+}
+
 /// The height that [`Sheet::add_verdict`] needs.
 pub(super) fn verdict_height(scene: Scene<'_>, panel: &Panel, width: f64) -> f64 {
     draw_verdict(scene, panel, width).map_or(0.0, |it| it.y + VERDICT_PADDING)
