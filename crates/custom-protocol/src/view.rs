@@ -164,7 +164,7 @@ fn quorum_meter(node: &RhaiNode, view: &NodeView) -> Option<Meter> {
     let counted = as_nodes(value).filter(|nodes| !nodes.is_empty())?;
     let is_outdated = matches!(view.role.id, "follower" | "leader");
     let label = node.definition.vocabulary.label(name).filter(|_| !is_outdated)?;
-    Some(Meter::new(label.text(), counted, majority(node.node_count)))
+    Some(Meter::new(label.text(), counted, majority(node.node_count)).quorum_for(&[]))
 }
 
 fn log_row(node: &RhaiNode, log: &Value) -> CellRow {

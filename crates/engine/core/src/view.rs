@@ -12,7 +12,7 @@
 use std::ops::Range;
 
 use crate::command::{Key, Operation, RequestId};
-use crate::meta::{Role, Tone};
+use crate::meta::{Role, RuleInfo, Tone};
 use crate::status::Opinion;
 use crate::text::{Argument, Language, Phrase, Text};
 use crate::time::Tick;
@@ -46,7 +46,7 @@ pub struct NodeView {
     pub fact: Fact,
     /// The request that this node is trying to get chosen, in a protocol with a single decision.
     pub request: Option<RequestId>,
-    /// The current attempt at [`Self::request`], such as "Ballot 1.0 for X's value 5".
+    /// What the node's tally is for, such as "phase 1 of 1.0". It replaces the role beside a tally.
     pub attempt: Option<Text>,
     /// Labeled values.
     pub fields: Vec<Field>,
@@ -99,6 +99,12 @@ impl NodeView {
         }
     }
 
+    /// The meters that the cluster view shows.
+    #[must_use]
+    pub fn meters(&self) -> &[Meter] {
+        if self.joint_meters.is_empty() { self.meter.as_slice() } else { &self.joint_meters }
+    }
+
     /// Sets [`Self::store`] to the contents of a key-value store.
     pub fn set_store(&mut self, entries: impl Iterator<Item = (Key, i64)>) {
         let entries = entries.take(ENTRIES_SHOWN_MAX);
@@ -111,6 +117,8 @@ impl NodeView {
 pub enum Fact {
     /// The end of the node's log. A node without a log shows its data or its status label.
     Inferred,
+    /// There is nothing to show yet.
+    Nothing,
     /// A text in a semantic color, such as a vote.
     Note(Text, Tone),
     /// A text that says what the node's [`Meter`] counts, such as "2 votes".
@@ -307,13 +315,37 @@ pub struct Meter {
     pub needed: usize,
     /// The nodes that are eligible to count toward the threshold. Empty if all nodes are eligible.
     pub eligible: Vec<NodeId>,
+    /// True if free play shows the meter, as a *tally* with a seat for each eligible node.
+    pub is_tally: bool,
+    /// The rules by which the node acts on this count. That event usually replaces the meter, so
+    /// the cluster view restores its final state while the narration describes the event.
+    pub concluded_by: Vec<&'static RuleInfo>,
+    /// The request that the counted nodes support, in a protocol with a single decision.
+    pub request: Option<RequestId>,
+    /// The nodes that voted for other requests.
+    pub rivals: Vec<(NodeId, RequestId)>,
 }
 
 impl Meter {
     /// Creates a meter for which all nodes are eligible.
     #[must_use]
     pub const fn new(label: Text, counted: Vec<NodeId>, needed: usize) -> Self {
-        Self { label, counted, needed, eligible: Vec::new() }
+        Self {
+            label,
+            counted,
+            needed,
+            eligible: Vec::new(),
+            is_tally: false,
+            concluded_by: Vec::new(),
+            request: None,
+            rivals: Vec::new(),
+        }
+    }
+
+    /// Declares that the threshold is a quorum, which the node needs in order to apply these rules.
+    #[must_use]
+    pub fn quorum_for(self, rules: &[&'static RuleInfo]) -> Self {
+        Self { is_tally: true, concluded_by: rules.to_vec(), ..self }
     }
 
     /// True if the threshold is reached.

@@ -62,6 +62,7 @@ pub use cluster::picture::ClusterPicture;
 pub use cluster::reveal::{node_fields, packet_fields};
 
 pub use cluster::spread::{PropagationTrace, SpreadCurves, compartments};
+pub use cluster::tally::FinalTally;
 pub use cluster::{
     ClientVisual, ClusterDiagram, ClusterOptions, Density, EntryText, LinkState, LinkVisual,
     RelationPaths,

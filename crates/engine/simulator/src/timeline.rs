@@ -428,6 +428,20 @@ impl Timeline {
         (run.world().clone(), record)
     }
 
+    /// Replays the current branch up to a past event, and returns the state just before and just
+    /// after that event.
+    #[must_use]
+    pub fn worlds_around(&self, event: u64) -> Option<[World; 2]> {
+        let branch = self.branch();
+        let earlier = branch.snapshots.partition_point(|it| it.events < event);
+        let mut run = (*branch.snapshots.get(earlier.checked_sub(1)?)?.run).clone();
+        run.set_actions(Rc::clone(&branch.actions));
+        Some([event - 1, event].map(|events| {
+            while run.world().events() < events && run.step(&mut Record::default()) {}
+            run.world().clone()
+        }))
+    }
+
     /// Switches to the end of another branch. Ignores an unknown index.
     pub fn switch(&mut self, branch: usize) {
         let Some(frontier) = self.branches.get(branch).map(|branch| branch.frontier) else {

@@ -6,7 +6,7 @@ use quorate_core::diagrams::Note;
 use quorate_core::status::Ability;
 use quorate_core::{
     AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Parameters, Property, Role, RuleFired,
-    StableHash,
+    RuleInfo, StableHash,
 };
 
 use crate::bugs::SharedBugs;
@@ -29,6 +29,8 @@ pub trait Variant: Clone + Default + StableHash + 'static {
     const PROPERTIES: &'static [Property];
     /// The indexes of the shared bugs in `META`.
     const BUGS: SharedBugs;
+    /// The rules that a complete set of votes or replies enables.
+    const QUORUM_RULES: &'static [&'static RuleInfo];
 
     /// The recipients of a Yes vote.
     fn vote_recipients(_cx: &Cx<'_, Self>) -> NodeSet {

@@ -118,11 +118,12 @@ impl Player {
         let tracks = sessions
             .map(|it| Track { timeline: &mut it.timeline, narrative: it.narrative.get_mut() });
         let result = change(&mut self.guide, &mut tracks.collect::<Vec<_>>());
-        let is_blurred = self.guide.is_blurred();
+        let (is_blurred, has_ended) = (self.guide.is_blurred(), self.guide.has_ended());
         for session in self.sessions_mut() {
             session.cancel_seek();
             session.check_capacity();
             session.is_blurred = is_blurred;
+            session.has_guide_ended = has_ended;
         }
         self.guided_revision = self.run_revision();
         result

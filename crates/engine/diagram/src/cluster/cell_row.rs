@@ -74,8 +74,6 @@ pub struct MeterVisual {
     pub label: String,
     /// The number of nodes counted so far.
     pub counted: usize,
-    /// Those nodes.
-    pub members: Vec<NodeId>,
     /// The quorum size.
     pub needed: usize,
     /// The number of eligible nodes.
@@ -259,7 +257,6 @@ impl MeterVisual {
             count: meter_count(meter, language),
             label: meter.label.render(language),
             counted: meter.counted.len(),
-            members: meter.counted.clone(),
             needed: meter.needed,
             eligible: if meter.eligible.is_empty() { nodes } else { meter.eligible.len() },
         }

@@ -4,7 +4,8 @@ use quorate_core::{Command, Operation, Recipients, RequestId, SortedSet};
 use quorate_simulator::{EventKind, MessageId, Timeline};
 
 use crate::cluster::ClusterDiagram;
-use crate::cluster::message::MessageBuilder;
+use crate::cluster::message::{MessageBuilder, MessageVisual};
+use crate::cluster::tally::FinalTally;
 
 /// How much attention a message draws.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -31,6 +32,8 @@ pub struct Emphasis {
     pub loss: Option<u64>,
     /// True if routine messages are drawn as dots, even if none is in flight.
     pub has_dots: bool,
+    /// The tally that stays in view, because the current sentence describes its result.
+    pub tally: Option<FinalTally>,
 }
 
 impl ClusterDiagram {
@@ -46,8 +49,9 @@ impl ClusterDiagram {
         }
     }
 
-    /// Applies the styles of the messages. Call this after [`Self::update`].
+    /// Applies the styles of the messages, and the tally. Call this after [`Self::update`].
     pub fn emphasize(&mut self, emphasis: &Emphasis) {
+        self.final_tally.clone_from(&emphasis.tally);
         for &(id, style) in &emphasis.styles {
             let Ok(index) = self.messages.binary_search_by_key(&id, |message| message.id) else {
                 continue;
@@ -71,6 +75,24 @@ impl ClusterDiagram {
             {
                 message.carry_name();
             }
+        }
+        if self.options.shows_facts {
+            self.omit_needless_abbreviations();
+        }
+    }
+
+    /// An abbreviation only tells kinds apart, so a single kind needs none. The key names it.
+    fn omit_needless_abbreviations(&mut self) {
+        let is_abbreviated = |it: &MessageVisual| {
+            it.marker.is_abbreviation
+                && it.style != MessageStyle::Dot
+                && it.carried_name.is_none()
+                && !it.is_token
+        };
+        let mut kinds = self.messages.iter().filter(|it| is_abbreviated(it)).map(|it| it.kind);
+        let first = kinds.next();
+        if kinds.all(|kind| Some(kind) == first) {
+            self.messages.iter_mut().for_each(|it| it.is_plain = is_abbreviated(it));
         }
     }
 }

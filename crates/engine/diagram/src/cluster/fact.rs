@@ -1,9 +1,9 @@
 //! The one fact that free play shows beside each node.
 
 use quorate_core::status::Opinion;
-use quorate_core::{Fact, NodeId, NodeView, Position, RequestId, Tone, Value, tr};
+use quorate_core::{Fact, Meter, NodeId, NodeView, Position, RequestId, Tone, Value, tr};
 
-use crate::cluster::cell_row::{CellVisual, MeterVisual, cell_class, has_log};
+use crate::cluster::cell_row::{CellVisual, cell_class, has_log};
 use crate::cluster::emphasis::holds_request;
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClusterDiagram, ClusterOptions, EntryText};
@@ -45,16 +45,17 @@ pub(crate) struct NodeFact {
     pub(crate) request: Option<RequestId>,
     /// The request in the node's last cell, and whether that cell is committed.
     held: Option<(RequestId, bool)>,
-    /// The ballot that the node is running, or an empty string.
+    /// What the tally is for, or an empty string.
     pub(crate) attempt: String,
     /// The quorums that the node is collecting.
-    pub(crate) tallies: Vec<MeterVisual>,
+    pub(crate) tallies: Vec<Meter>,
 }
 
 impl NodeFact {
-    pub(crate) fn new(view: &NodeView, nodes: usize, options: &ClusterOptions) -> Self {
+    pub(crate) fn new(view: &NodeView, options: &ClusterOptions) -> Self {
         let language = options.language;
         let chip = match view.fact {
+            Fact::Nothing => Chip::new("", Tone::Neutral),
             Fact::Note(text, tone) => Chip::new(text.render(language), tone),
             Fact::Tally(text) => Chip::new(text.render(language), Tone::Request),
             Fact::Promise(text, _) => Chip::new(text.render(language), Tone::Neutral),
@@ -66,8 +67,6 @@ impl NodeFact {
             Fact::Inferred | Fact::Data { .. } | Fact::Freshness => data(view, options),
         };
         let cell = view.cell_rows.last().and_then(|row| row.cells.last());
-        let meters = view.meter.iter().filter(|_| view.joint_meters.is_empty());
-        let meters = meters.chain(&view.joint_meters);
         Self {
             declared: view.fact,
             chip,
@@ -75,13 +74,8 @@ impl NodeFact {
             request: view.request,
             held: cell.and_then(|cell| Some((cell.request?, cell.committed))),
             attempt: view.attempt.map_or_else(String::new, |it| it.render(language)),
-            tallies: meters.map(|it| MeterVisual::new(it, nodes, language)).collect(),
+            tallies: view.meters().iter().filter(|it| it.is_tally).cloned().collect(),
         }
-    }
-
-    /// True if the chip already says what the node is counting, as "2 votes" does.
-    pub(crate) const fn names_tally(&self) -> bool {
-        matches!(self.declared, Fact::Tally(_))
     }
 }
 
@@ -126,7 +120,7 @@ fn data(view: &NodeView, options: &ClusterOptions) -> Chip {
         None => view.headline.render(language),
     };
     match (&*text, view.badge) {
-        ("–", _) => Chip::new(tr!(language, "no data"), Tone::Neutral),
+        ("–", _) => Chip::new("", Tone::Neutral),
         ("", Some(badge)) => Chip::new(badge.render(language), Tone::Neutral),
         _ if view.fact == Fact::Freshness => Chip::new(text, Tone::Success),
         _ if view.store.is_none() => Chip::new(text, Tone::Neutral),
@@ -142,7 +136,7 @@ impl ClusterDiagram {
         match declared {
             Fact::Freshness if is_stale() => {
                 let text = [&chip.text, tr!(self.options.language, " (stale)")].concat();
-                Some(Chip::new(text, Tone::Request))
+                Some(Chip::new(text.trim_start(), Tone::Request))
             }
             Fact::Promise(_, proposer) if let Some(client) = self.contender_of_node(*proposer) => {
                 Some(Chip {

@@ -24,6 +24,8 @@ const PATH_IN_WIDTHS: f64 = 1.4;
 pub struct Marker {
     /// At most two characters.
     pub glyph: String,
+    /// True if the glyph only abbreviates the name, unlike a value or a check mark.
+    pub(crate) is_abbreviation: bool,
     /// The name in the key.
     pub name: String,
     /// True if the marker is outlined rather than filled.
@@ -76,7 +78,7 @@ impl Marker {
             let is_reply = matches!(packet, Packet::Reply(_));
             let value = last_word.filter(|it| it.starts_with(|it: char| it.is_ascii_digit()));
             let glyph = if is_reply { "↵" } else { value.unwrap_or(">_") }.to_owned();
-            return Self { glyph, name: label.to_owned(), is_reply };
+            return Self { glyph, is_abbreviation: false, name: label.to_owned(), is_reply };
         };
         let is_first = earlier.iter().all(|it| it.tone != kind.tone);
         // The main message of replication shows its entry, and that of an election its candidate.
@@ -88,8 +90,10 @@ impl Marker {
         // A script can compute a type that it never declared.
         let name =
             if kind.id == "other" { split_label(label).0 } else { kind.label.as_str(language) };
+        let glyph = subject.map(str::to_owned).or_else(|| glyphs(kinds).pop()).unwrap_or_default();
         Self {
-            glyph: subject.map(str::to_owned).or_else(|| glyphs(kinds).pop()).unwrap_or_default(),
+            is_abbreviation: subject.is_none() && glyph.is_ascii(),
+            glyph,
             name: name.to_owned(),
             is_reply: matches!(kind.tone, Tone::Success | Tone::Rejection),
         }

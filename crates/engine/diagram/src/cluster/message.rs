@@ -36,6 +36,8 @@ pub struct MessageVisual {
     pub marker: Marker,
     /// The text that replaces the marker's glyph while there is room for it.
     pub carried_name: Option<String>,
+    /// True if the marker omits its glyph.
+    pub(crate) is_plain: bool,
     /// The client whose color the message has, if several can compete for one decision.
     pub contender: Option<NodeId>,
     /// The fields that a lesson reveals, with their labels.
@@ -370,6 +372,7 @@ impl MessageBuilder<'_> {
         Some(MessageVisual {
             marker: marker.unwrap_or_default(),
             carried_name: None,
+            is_plain: false,
             contender: self.diagram.contender_of_message(id, packet),
             id,
             sent: in_flight.map_or(self.diagram.now, |it| it.departed_at),

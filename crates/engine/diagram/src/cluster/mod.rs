@@ -19,6 +19,7 @@ pub(crate) mod picture;
 pub(crate) mod reveal;
 
 pub(crate) mod spread;
+pub(crate) mod tally;
 
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{
@@ -32,6 +33,7 @@ use crate::cluster::layout::Layout;
 use crate::cluster::message::{MessageBuilder, MessageVisual, describe_outcome, is_staged};
 use crate::cluster::node::{NodeSource, NodeVisual};
 use crate::cluster::partition::Partition;
+use crate::cluster::tally::FinalTally;
 
 use crate::graphics::class::{self, TONES, tone_index};
 use crate::graphics::geometry::{Area, Point, Size};
@@ -142,6 +144,8 @@ pub struct ClusterDiagram {
     pub relations: [RelationPaths; TONES.len()],
     /// The arrows that show from whom each node got the latest gossip update.
     pub(crate) spread_trace: Option<Shape>,
+    /// The tally that the current sentence concerns.
+    pub(crate) final_tally: Option<FinalTally>,
     /// The backgrounds of node groups.
     pub group_backgrounds: Vec<GroupBackground>,
     /// The in-flight messages, sorted by ID.
@@ -286,6 +290,7 @@ impl ClusterDiagram {
             partition: Partition::default(),
             relations: Default::default(),
             spread_trace: None,
+            final_tally: None,
             group_backgrounds: Vec::new(),
             messages: Vec::new(),
             density: Density::Separate,

@@ -228,7 +228,7 @@ impl NodeVisual {
         let has_epochs = !diagram.hides(ClusterDetail::Terms)
             && view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some());
         let fields = crate::cluster::reveal::node_lines(id, &view, options);
-        let fact = options.shows_facts.then(|| NodeFact::new(&view, layout.seating.len(), options));
+        let fact = options.shows_facts.then(|| NodeFact::new(&view, options));
         let status_label = status_label(&view, options, language);
         let view = &staged(view, options);
         let role = (!diagram.hides(ClusterDetail::Roles)).then_some(view.role.label);
@@ -351,8 +351,7 @@ impl NodeVisual {
         parts.push(status_label);
         parts.extend(state_summary(view, language));
         parts.extend(self.values.iter().flatten().chain(&self.fields).cloned());
-        let meter = view.meter.iter().filter(|_| view.joint_meters.is_empty());
-        parts.extend(meter.chain(&view.joint_meters).map(|meter| meter_text(meter, language)));
+        parts.extend(view.meters().iter().map(|meter| meter_text(meter, language)));
         let is_by_node = self.cell_row.as_ref().is_some_and(|cell_row| cell_row.is_by_node);
         let cell_row =
             view.cell_rows.first().filter(|cell_row| !cell_row.cells.is_empty() && !is_by_node);

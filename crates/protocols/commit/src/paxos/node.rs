@@ -2,7 +2,8 @@
 
 use quorate_core::status::Counted;
 use quorate_core::{
-    Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, StableHash, Value, phrase,
+    Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, RuleInfo, StableHash, Value,
+    phrase,
 };
 
 use super::bugs;
@@ -86,6 +87,8 @@ impl Variant for Paxos {
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = PROPERTIES.split_at(PRECOMMIT_FIRST).0;
     const BUGS: SharedBugs = bugs::SHARED_BUGS;
+    const QUORUM_RULES: &'static [&'static RuleInfo] =
+        &[rules::PROPOSES_PREPARED.info(), rules::PROPOSES_ABORTED.info(), rules::DECIDES.info()];
 
     fn vote_recipients(cx: &Cx<'_>) -> NodeSet {
         acceptors(cx)

@@ -121,6 +121,7 @@ fn site<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> NodeView {
         let uncertain = Value::Nodes(site.uncertain_peers.iter().collect());
         view.fields.push(Field::volatile(phrase!("Uncertain peers"), uncertain));
     }
+    view.meter = view.meter.map(|meter| meter.quorum_for(V::QUORUM_RULES));
     if *state != IDLE {
         let change =
             entry.prepared.map_or(Value::Nothing, |transfer| Value::Number(transfer.change));
@@ -140,8 +141,8 @@ pub(crate) fn meter(
     eligible: NodeSet,
     needed: usize,
 ) -> Meter {
-    let eligible = eligible.iter().collect();
-    Meter { label: label.text(), counted: counted.iter().collect(), needed, eligible }
+    let meter = Meter::new(label.text(), counted.iter().collect(), needed);
+    Meter { eligible: eligible.iter().collect(), ..meter }
 }
 
 /// Renders the votes that a site has cast, received or inferred from its log.

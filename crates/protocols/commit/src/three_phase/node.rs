@@ -4,7 +4,7 @@ use quorate_core::diagrams::Note;
 use quorate_core::status::Counted;
 use quorate_core::{
     Cluster, Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, Role, RuleFired,
-    StableHash, Value, phrase,
+    RuleInfo, StableHash, Value, phrase,
 };
 
 use super::message::{Attempt, BallotBody, BallotMessage};
@@ -57,6 +57,12 @@ impl Variant for ThreePhase {
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = crate::checks::properties::PROPERTIES;
     const BUGS: SharedBugs = bugs::SHARED_BUGS;
+    const QUORUM_RULES: &'static [&'static RuleInfo] = &[
+        rules::PRECOMMITS.info(),
+        rules::RESUMES_ATTEMPT.info(),
+        rules::PREABORTS.info(),
+        rules::DECIDES.info(),
+    ];
 
     fn on_yes(site: &mut Site<Self>, from: NodeId, transaction: TransactionId, cx: &mut Cx<'_>) {
         let Record { last_elected, last_attempt } = record(transaction, cx);

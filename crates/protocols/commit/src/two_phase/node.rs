@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AdminCommand, Field, KindCode, MessageView, Meta, NodeId, NodeSet, NodeView, Parameters,
-    Property, SortedMap, StableHash, Value, phrase, text,
+    Property, RuleInfo, SortedMap, StableHash, Value, phrase, text,
 };
 
 use super::bugs;
@@ -66,6 +66,7 @@ impl Variant for TwoPhase {
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = PROPERTIES.split_at(NON_BLOCKING).0;
     const BUGS: SharedBugs = bugs::SHARED_BUGS;
+    const QUORUM_RULES: &'static [&'static RuleInfo] = &[rules::COMMITS.info()];
 
     fn has_aborted(transaction: TransactionId, cx: &Cx<'_, Self>) -> bool {
         let mut has_aborted = cx.durable().entry(transaction).decision.is_some();

@@ -4,7 +4,7 @@ use quorate_core::status::ProtocolStatus;
 use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, Meta, ModelRequest, NodeId, Operation,
     Parameters, Phrase, Property, Protocol, Ratio, RequestId, SharedVec, SortedMap, StableHash,
-    Tick, phrase,
+    Tick, Unhashed, phrase,
 };
 
 use super::checks::history::{self, History};
@@ -38,6 +38,8 @@ pub struct Scuttlebutt {
     exchange_count: u32,
     /// The sequence number and peer of each unanswered exchange in the current round.
     pub open_exchanges: Vec<(u32, NodeId)>,
+    /// The sender of the latest message, for the picture of who told whom.
+    pub last_sender: Unhashed<Option<NodeId>>,
 }
 
 /// The total write quota that a participant has sent and received in its current generation.
@@ -95,6 +97,7 @@ impl Protocol for Scuttlebutt {
             write_budget: rate.max(ONE_WRITE),
             rate_transfers: RateTransfers::default(),
             exchange_count: 0,
+            last_sender: Unhashed(None),
             open_exchanges: Vec::new(),
         }
     }
@@ -103,6 +106,7 @@ impl Protocol for Scuttlebutt {
         if self.has_left() {
             return;
         }
+        *self.last_sender = Some(from);
         match message {
             Message::Syn { exchange, rate, digests } => {
                 self.merge_digests(digests, cx);

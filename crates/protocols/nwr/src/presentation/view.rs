@@ -8,6 +8,7 @@ use quorate_core::{
     phrase, text,
 };
 
+use super::rules;
 use crate::coordinator::Request;
 use crate::message::{Message, RequestHeader, Update, kind};
 use crate::node::Nwr;
@@ -107,14 +108,19 @@ fn headline(disk: &Disk) -> Text {
 }
 
 fn meter(request: &Request) -> Meter {
-    let label = if request.phase.writes.is_some() { phrase!("acks") } else { phrase!("replies") };
     let is_sloppy = request.level.is_sloppy;
     let is_counted = |node: &_| is_sloppy || request.replicas.contains(*node);
+    let counted = request.phase.responders.iter().filter(is_counted).collect();
+    let label = if request.phase.writes.is_some() { phrase!("acks") } else { phrase!("replies") };
+    let meter = Meter::new(label.text(), counted, request.quorum_size()).quorum_for(&[
+        rules::ACKNOWLEDGES.info(),
+        rules::RETURNS.info(),
+        rules::RETURNS_SIBLINGS.info(),
+        rules::WRITES_BACK.info(),
+    ]);
     Meter {
-        label: label.text(),
-        counted: request.phase.responders.iter().filter(is_counted).collect(),
-        needed: request.quorum_size(),
         eligible: if is_sloppy { Vec::new() } else { request.replicas.iter().collect() },
+        ..meter
     }
 }
 

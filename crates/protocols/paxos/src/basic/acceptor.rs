@@ -3,7 +3,7 @@
 //! All acceptor state is durable. It lives in [`Disk`](super::Disk) and is persisted before each
 //! response.
 
-use quorate_core::{Cx, NodeId};
+use quorate_core::{Cx, NodeId, Unhashed};
 
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};
@@ -26,7 +26,7 @@ pub(super) fn on_prepare(from: NodeId, id: ProposalId, cx: &mut Cx<'_, BasicPaxo
     // promise would readmit proposals that another proposer has ruled out.
     if let Some(promised) = promised.filter(|promised| id <= *promised) {
         cx.rule(&rules::REFUSES_PREPARE, [cx.me.into(), id.argument(), promised.argument()]);
-        reject(from, promised, cx);
+        reject(from, id, promised, cx);
         return;
     }
     // Persist the promise, or the acceptor could break it after a restart (Paxos Made Simple §2.5).
@@ -67,7 +67,7 @@ pub(super) fn on_accept(
     }
     if let Some(promised) = higher_promise {
         cx.rule(&rules::REFUSES_ACCEPT, [cx.me.into(), id.argument(), promised.argument()]);
-        reject(from, promised, cx);
+        reject(from, id, promised, cx);
         return;
     }
     // The Prepare may never have arrived, so accepting also promises the number. Otherwise, a
@@ -106,8 +106,8 @@ fn send_accepted(
 
 /// Sends a Nack, if enabled, so that the proposer can abandon its attempt early (Paxos Made Simple
 /// §2.2).
-fn reject(from: NodeId, promised: ProposalId, cx: &mut Cx<'_, BasicPaxos>) {
+fn reject(from: NodeId, id: ProposalId, promised: ProposalId, cx: &mut Cx<'_, BasicPaxos>) {
     if Settings::of(cx).nack {
-        cx.send(from, Message::Nack { promised });
+        cx.send(from, Message::Nack { rejected: Unhashed(id), promised });
     }
 }

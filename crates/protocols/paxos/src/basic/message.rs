@@ -1,8 +1,8 @@
 //! The messages of Basic Paxos.
 
 use quorate_core::{
-    Argument, Command, Field, KindCode, MessageView, Operation, RequestId, StableHash, Text, Value,
-    phrase, text,
+    Argument, Command, Field, KindCode, MessageView, Operation, RequestId, StableHash, Text,
+    Unhashed, Value, phrase, text,
 };
 
 use super::number::ProposalId;
@@ -53,6 +53,8 @@ pub enum Message {
     },
     /// Rejects a request, so that the proposer can abandon its attempt and pick a higher number.
     Nack {
+        /// The rejected number. It only labels the message, so it is not part of the digest.
+        rejected: Unhashed<ProposalId>,
         /// The acceptor's promised number.
         promised: ProposalId,
     },
@@ -128,8 +130,8 @@ impl quorate_core::Message for Message {
                     proposal_label(phrase!("Accepted {number}: {value}", number, value), proposal);
                 (label, vec![number(proposal.id), value(proposal)])
             }
-            Self::Nack { promised } => (
-                text!("Nack {number}", number = promised.argument()),
+            Self::Nack { rejected, promised } => (
+                text!("Nack {number}", number = rejected.argument()),
                 vec![Field::volatile(phrase!("promised (maxBal)"), promised.value())],
             ),
             Self::Decide { proposal } => (

@@ -86,7 +86,7 @@ impl Protocol for BasicPaxos {
             Message::Promise { id, accepted } => {
                 self.proposer.on_promise(from, *id, *accepted, layout, cx);
             }
-            Message::Nack { promised } => self.proposer.on_nack(*promised, cx),
+            Message::Nack { promised, .. } => self.proposer.on_nack(*promised, cx),
             Message::Accepted { proposal } => {
                 if let Some(chosen) = self.learner.on_accepted(from, *proposal, layout, cx) {
                     cx.rule(

@@ -6,7 +6,7 @@ use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
 use quorate_core::{
     AnyCluster, AnyMessage, AnyObservation, Command, Finding, Inspect, Key, Language, NodeId,
     Operation, OperationResult, Outcome, PropertyReport, Protocol, RequestId, Status, TimerCode,
-    TimerKind, Value, entry,
+    TimerKind, Unhashed, Value, entry,
 };
 use quorate_protocol_harness::NodeHarness;
 
@@ -69,14 +69,18 @@ fn code(timer: Timer) -> TimerCode {
 
 // ---- Acceptor
 
+/// Equality ignores the rejected request.
+const fn nack(promised: ProposalId) -> Message {
+    Message::Nack { rejected: Unhashed(promised), promised }
+}
+
 #[test]
 fn acceptor_rejects_prepare_at_or_below_promise() {
     let mut harness = cluster(3);
     let prepare = |round| Message::Prepare { id: id(round, B) };
     assert_eq!(deliver(&mut harness, B, A, prepare(5)), [(B, promise(5, B, None))]);
     for round in [4, 5] {
-        let nack = Message::Nack { promised: id(5, B) };
-        assert_eq!(deliver(&mut harness, B, A, prepare(round)), [(B, nack)], "{round}");
+        assert_eq!(deliver(&mut harness, B, A, prepare(round)), [(B, nack(id(5, B)))], "{round}");
     }
     assert_eq!(deliver(&mut harness, B, A, prepare(6)), [(B, promise(6, B, None))]);
 }
@@ -94,7 +98,7 @@ fn acceptor_rejects_accept_below_promise() {
     let mut harness = cluster(3);
     deliver(&mut harness, C, A, Message::Prepare { id: id(5, C) });
     let responses = deliver(&mut harness, B, A, Message::Accept { proposal: proposal(4, B, 1) });
-    assert_eq!(responses, [(B, Message::Nack { promised: id(5, C) })]);
+    assert_eq!(responses, [(B, nack(id(5, C)))]);
     assert_eq!(disk(&harness, A).accepted, None);
 }
 
@@ -117,7 +121,7 @@ fn accept_without_prepare_raises_promise() {
     assert_eq!(responses, [(C, Message::Accepted { proposal: new_proposal })]);
     assert_eq!(disk(&harness, A).promised, Some(id(5, C)));
     let responses = deliver(&mut harness, B, A, Message::Prepare { id: id(4, B) });
-    assert_eq!(responses, [(B, Message::Nack { promised: id(5, C) })]);
+    assert_eq!(responses, [(B, nack(id(5, C)))]);
 }
 
 #[test]
@@ -148,7 +152,7 @@ fn promise_and_vote_survive_a_crash() {
     harness.start(A);
     assert_eq!(disk(&harness, A), before);
     let responses = deliver(&mut harness, B, A, Message::Accept { proposal: proposal(4, B, 1) });
-    assert_eq!(responses, [(B, Message::Nack { promised: id(5, C) })]);
+    assert_eq!(responses, [(B, nack(id(5, C)))]);
 }
 
 #[test]
@@ -238,7 +242,7 @@ fn promises_for_another_number_do_not_count() {
 #[test]
 fn rejected_proposer_retries_with_higher_number() {
     let mut harness = cluster_in_phase_1();
-    deliver(&mut harness, B, A, Message::Nack { promised: id(7, B) });
+    deliver(&mut harness, B, A, nack(id(7, B)));
     for from in [B, C] {
         assert_eq!(
             deliver(&mut harness, from, A, promise(1, A, None)),
@@ -254,7 +258,7 @@ fn rejected_proposer_retries_with_higher_number() {
 #[test]
 fn proposer_ignores_stale_nack() {
     let mut harness = cluster_in_phase_1();
-    deliver(&mut harness, B, A, Message::Nack { promised: id(1, A) });
+    deliver(&mut harness, B, A, nack(id(1, A)));
     deliver(&mut harness, B, A, promise(1, A, None));
     assert_eq!(value_proposed(&deliver(&mut harness, C, A, promise(1, A, None))), Some(9));
 }

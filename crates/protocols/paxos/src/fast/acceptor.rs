@@ -4,7 +4,7 @@
 //! The promise and the vote are stored on [`Disk`](super::Disk). The client proposals and the
 //! record of which fast round is open are volatile.
 
-use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId, StableHash};
+use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId, StableHash, Unhashed};
 
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};
@@ -178,7 +178,7 @@ fn check_round(
     let last_vote = disk.last_vote;
     if let Some(promised) = promised.filter(|promised| *promised > round) {
         cx.rule(&rules::REFUSES, [cx.me.into(), round.argument(), promised.argument()]);
-        cx.send(from, Message::Nack { promised });
+        cx.send(from, Message::Nack { rejected: Unhashed(round), promised });
         return None;
     }
     Some((promised, last_vote))

@@ -1,7 +1,8 @@
 //! The messages of Fast Paxos. Client proposals arrive as requests, not as messages.
 
 use quorate_core::{
-    Field, KindCode, MessageView, NodeSet, Phrase, RequestId, StableHash, Text, Value, phrase, text,
+    Field, KindCode, MessageView, NodeSet, Phrase, RequestId, StableHash, Text, Unhashed, Value,
+    phrase, text,
 };
 
 use super::round::Round;
@@ -62,6 +63,8 @@ pub enum Message {
     },
     /// Rejects a request, so that the coordinator can abandon its round early.
     Nack {
+        /// The rejected round. It only labels the message, so it is not part of the digest.
+        rejected: Unhashed<Round>,
         /// The higher round that the acceptor has promised.
         promised: Round,
     },
@@ -134,8 +137,8 @@ impl quorate_core::Message for Message {
             Self::Accept { proposal } => with_value(phrase!("Accept {value}", value), proposal),
             Self::Accepted { vote } => with_value(phrase!("Accepted {value}", value), vote),
             Self::Chosen { chosen } => with_value(phrase!("Chosen {value}", value), chosen),
-            Self::Nack { promised } => {
-                (text!("Nack {round}", round = promised.argument()), round_fields(promised))
+            Self::Nack { rejected, promised } => {
+                (text!("Nack {round}", round = rejected.argument()), round_fields(promised))
             }
         };
         MessageView { label, fields }

@@ -101,7 +101,7 @@ impl Protocol for FastPaxos {
             }
             Message::Accept { proposal } => Acceptor::on_accept(from, proposal, cx),
             Message::Accepted { vote } => self.on_vote(from, vote, cx),
-            Message::Nack { promised } => self.coordinator.on_nack(promised, cx),
+            Message::Nack { promised, .. } => self.coordinator.on_nack(promised, cx),
             Message::Chosen { chosen } => self.on_chosen(from, chosen, cx),
         }
     }

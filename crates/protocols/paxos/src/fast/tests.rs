@@ -3,7 +3,7 @@
 use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
 use quorate_core::{
     AnyMessage, Command, Finding, Key, Language, NodeId, Operation, Protocol, RequestId, Status,
-    TimerKind, Value, entry, phrase,
+    TimerKind, Unhashed, Value, entry, phrase,
 };
 use quorate_protocol_harness::NodeHarness;
 
@@ -108,6 +108,11 @@ fn deliver_votes(
 
 // ---- Acceptor
 
+/// Equality ignores the rejected request.
+const fn nack(promised: Round) -> Message {
+    Message::Nack { rejected: Unhashed(promised), promised }
+}
+
 /// One such vote does not yet endanger a chosen value, so only the lemma can report it.
 #[test]
 fn monitor_reports_a_vote_below_a_promise() {
@@ -146,13 +151,13 @@ fn acceptor_rejects_lower_rounds() {
     let mut harness = open(&[]);
     deliver(&mut harness, B, C, Message::Prepare { round: classic(3) });
     assert_eq!(propose(&mut harness, C, 1), [], "the open round is superseded");
-    let nack = [(A, Message::Nack { promised: classic(3) })];
+    let rejection = [(A, nack(classic(3)))];
     for late in [
         Message::Prepare { round: fast(1) },
         Message::Any { round: fast(1), recovery: None },
         Message::Accept { proposal: vote(classic(2), 1) },
     ] {
-        assert_eq!(deliver(&mut harness, A, C, late), nack);
+        assert_eq!(deliver(&mut harness, A, C, late), rejection);
     }
     let accepted = deliver(&mut harness, B, C, Message::Accept { proposal: vote(classic(3), 1) });
     assert_eq!(sent(&accepted), [vote(classic(3), 1)]);
@@ -175,7 +180,7 @@ fn phase_2_message_raises_promise() {
     deliver(&mut harness, A, D, Message::Accept { proposal: vote(classic(11), 1) });
     for (node, promised) in [(C, fast(11)), (D, classic(11))] {
         let response = deliver(&mut harness, B, node, Message::Prepare { round: classic(3) });
-        assert_eq!(response, [(B, Message::Nack { promised })]);
+        assert_eq!(response, [(B, nack(promised))]);
     }
 }
 
@@ -316,14 +321,14 @@ fn later_fast_round_adopts_chosen_value() {
 #[test]
 fn rejected_coordinator_retries_in_higher_round() {
     let mut harness = open(&[]);
-    deliver(&mut harness, C, A, Message::Nack { promised: classic(2) });
+    deliver(&mut harness, C, A, nack(classic(2)));
     let recovery_votes = deliver_votes(&mut harness, A, &[(B, 2), (C, 2), (D, 1), (E, 1)]);
     assert_eq!(recovery_votes, [vote(classic(2), 1)], "node A owns the recovery round");
 
     let mut harness = open(&[]);
     harness.request(A, &command(1, 1));
     take_sent(&mut harness);
-    assert_eq!(deliver(&mut harness, C, A, Message::Nack { promised: classic(13) }), []);
+    assert_eq!(deliver(&mut harness, C, A, nack(classic(13))), []);
     assert_eq!(
         deliver_votes(&mut harness, A, &[(B, 2), (C, 2), (D, 1)]),
         [],

@@ -2,7 +2,7 @@
 //!
 //! Its promised ballot never decreases, and it accepts no proposal from a lower ballot.
 
-use quorate_core::{Cx, NodeId};
+use quorate_core::{Cx, NodeId, Unhashed};
 
 use super::bugs;
 use super::message::{Accept, Message};
@@ -27,7 +27,7 @@ impl MultiPaxos {
         }
         if ballot < promised {
             cx.rule(&rules::REFUSES_PREPARE, [me.into(), ballot.into(), promised.into()]);
-            Self::send_nack(from, cx);
+            Self::send_nack(from, ballot, cx);
             return;
         }
         if self.withholds_promise_for_lease(from, cx) {
@@ -119,7 +119,7 @@ impl MultiPaxos {
                 return false;
             }
             cx.rule(&rules::REFUSES_LEADER, [cx.me.into(), leader.into(), promised.into()]);
-            Self::send_nack(leader, cx);
+            Self::send_nack(leader, ballot, cx);
             return false;
         }
         if ballot > promised {
@@ -140,8 +140,8 @@ impl MultiPaxos {
     }
 
     /// Sends a Nack for a stale ballot.
-    pub(crate) fn send_nack(from: NodeId, cx: &mut Cx<'_, Self>) {
+    pub(crate) fn send_nack(from: NodeId, rejected: Ballot, cx: &mut Cx<'_, Self>) {
         let promised = cx.durable().promised;
-        cx.send(from, Message::Nack { promised });
+        cx.send(from, Message::Nack { rejected: Unhashed(rejected), promised });
     }
 }

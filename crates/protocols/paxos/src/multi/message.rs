@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_core::{StableHash, Tick};
+use quorate_core::{StableHash, Tick, Unhashed};
 
 use super::state::ballot::Ballot;
 use super::state::log::Snapshot;
@@ -51,6 +51,8 @@ pub enum Message {
     },
     /// Rejects a stale ballot (`preempted`). The sender has promised a higher ballot.
     Nack {
+        /// The rejected ballot. It only labels the message, so it is not part of the digest.
+        rejected: Unhashed<Ballot>,
         /// The sender's promised ballot.
         promised: Ballot,
     },

@@ -89,7 +89,7 @@ impl Protocol for MultiPaxos {
             Message::Accepted { ballot, first_slot, last_slot } => {
                 self.on_accepted(from, ballot, first_slot, last_slot, cx);
             }
-            Message::Nack { promised } => self.on_preempted(from, promised, cx),
+            Message::Nack { promised, .. } => self.on_preempted(from, promised, cx),
             Message::PreVote { first_slot } => self.on_pre_vote(from, first_slot, cx),
             Message::PreVoteGranted { promised } => self.on_pre_vote_granted(from, promised, cx),
             Message::Heartbeat { ballot, round, chosen, lease } => {

@@ -4,7 +4,7 @@ use quorate_core::manual_cluster::ManualCluster;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     AdminCommand, AnyMessage, Command, Finding, Key, NodeId, Operation, Outcome, Protocol,
-    RequestId, TimerKind, entry, phrase,
+    RequestId, TimerKind, Unhashed, entry, phrase,
 };
 use quorate_protocol_harness::{D, E, NodeHarness, write};
 
@@ -90,6 +90,11 @@ impl TestCluster {
 /// A Promise that reports no chosen slots.
 fn promise(ballot: Ballot, accepted: Vec<(u64, Proposal)>) -> Message {
     Message::Promise { ballot, chosen: ChosenSlots::default(), accepted }
+}
+
+/// Equality ignores the rejected request.
+const fn nack(promised: Ballot) -> Message {
+    Message::Nack { rejected: Unhashed(promised), promised }
 }
 
 /// The example from *Paxos Made Simple*, section 3.
@@ -205,14 +210,14 @@ fn higher_ballot_preempts_leader() {
 fn acceptor_rejects_lower_ballot() {
     let mut servers = TestCluster::with_property_checks(&["_p5", "", ""]);
     servers.deliver(B, A, Message::Prepare { ballot: Ballot(2), first_slot: 1 });
-    assert_eq!(servers.in_flight(A, B), [Message::Nack { promised: Ballot(5) }]);
+    assert_eq!(servers.in_flight(A, B), [nack(Ballot(5))]);
 }
 
 #[test]
 fn rejected_candidate_retries_with_higher_ballot() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
     servers.start_scout(A);
-    servers.deliver(B, A, Message::Nack { promised: Ballot(8) });
+    servers.deliver(B, A, nack(Ballot(8)));
     servers.deliver(C, A, promise(Ballot(1), Vec::new()));
     assert!(!servers.is_leader(A), "node A was preempted");
     servers.0.queue.clear();
@@ -226,7 +231,7 @@ fn leader_ignores_responses_for_earlier_ballot() {
     servers.start_scout(A);
     servers.deliver(B, A, promise(Ballot(1), Vec::new()));
     servers.request(A, 1);
-    servers.deliver(C, A, Message::Nack { promised: Ballot(3) });
+    servers.deliver(C, A, nack(Ballot(3)));
     servers.start_scout(A);
     servers.deliver(B, A, promise(Ballot(1), Vec::new()));
     assert!(!servers.is_leader(A));
@@ -532,7 +537,7 @@ fn leader_resends_prepare_only_if_promise_is_missing() {
 #[test]
 fn late_promise_for_proposed_slot_does_not_block_reads() {
     let mut server = NodeHarness::boot(A, "n5 Preads-lease");
-    let ballot = elect(server.deliver(B, Message::Nack { promised: Ballot(2) }));
+    let ballot = elect(server.deliver(B, nack(Ballot(2))));
     server.request(write(1)).deliver(D, promise(ballot, vec![(1, initial_proposal(Ballot(2), 1))]));
     for from in [B, C] {
         server.deliver(

@@ -4,9 +4,11 @@ use quorate_core::diagrams::Note;
 use quorate_core::{
     Argument, Bugs, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Fact, Field, Inspect, Lease,
     Meter, NO_CLIENT, NodeGroup, NodeId, NodeSet, NodeView, OperationResult, Parameters, Position,
-    Relation, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value, majority, phrase, text,
+    Relation, Row, RuleFired, RuleInfo, Shape, Summary, Table, Text, Tone, Value, majority, phrase,
+    text,
 };
 
+use super::rules;
 use crate::settings::{ReadMode, Settings};
 use crate::state::configuration::{Configuration, intersection, is_majority};
 use crate::state::extensions::MemberStatus;
@@ -74,10 +76,12 @@ impl Inspect<Disk> for Raft {
         let tally = match &self.role {
             Role::Follower => None,
             Role::Candidate { votes } => {
-                Some(Tally { label: text!("votes" as raft), servers: *votes })
+                let rule = rules::WINS_ELECTION.info();
+                Some(Tally { label: text!("votes" as raft), servers: *votes, rule })
             }
             Role::PreCandidate { votes } => {
-                Some(Tally { label: text!("pre-votes"), servers: *votes })
+                let rule = rules::STARTS_ELECTION.info();
+                Some(Tally { label: text!("pre-votes"), servers: *votes, rule })
             }
             Role::Leader(leadership) => {
                 let own_progress = self.leader.and_then(|me| leadership.progress.get(me.index()));
@@ -194,6 +198,8 @@ fn group_label(configuration: &Configuration) -> Text {
 struct Tally {
     label: Text,
     servers: NodeSet,
+    /// The rule that the quorum enables.
+    rule: &'static RuleInfo,
 }
 
 impl Tally {
@@ -227,12 +233,9 @@ impl Tally {
     }
 
     fn meter_for(&self, voters: NodeSet, label: Text) -> Meter {
-        Meter {
-            label,
-            counted: intersection(self.servers, voters).iter().collect(),
-            needed: majority(voters.len()),
-            eligible: voters.iter().collect(),
-        }
+        let counted = intersection(self.servers, voters).iter().collect();
+        let meter = Meter::new(label, counted, majority(voters.len())).quorum_for(&[self.rule]);
+        Meter { eligible: voters.iter().collect(), ..meter }
     }
 
     /// Builds a table with separate counts for the old and new voters.
@@ -283,7 +286,7 @@ fn replication_tally(leadership: &LeaderState, server: &Raft, disk: &Disk) -> Op
         |index: &u64| disk.entry(*index).is_some_and(|entry| entry.term == disk.current_term);
     let index = (server.commit_index + 1..=disk.last_index()).find(is_current_term)?;
     let servers = leadership.servers_where(|progress| progress.match_index >= index);
-    Some(Tally { label: text!("acks for entry {index}"), servers })
+    Some(Tally { label: text!("acks for entry {index}"), servers, rule: rules::COMMITS.info() })
 }
 
 /// Returns the leader's lease, which is valid while the leader holds unexpired grants from a
@@ -306,7 +309,7 @@ fn lease(leadership: &LeaderState, server: &Raft, parameters: &Parameters) -> Op
 fn confirmation_tally(leadership: &LeaderState) -> Option<Tally> {
     let round = leadership.reads.pending.first()?.round;
     let servers = leadership.servers_where(|progress| progress.confirmed_round >= round);
-    Some(Tally { label: text!("confirmations"), servers })
+    Some(Tally { label: text!("confirmations"), servers, rule: rules::IS_CONFIRMED.info() })
 }
 
 /// Builds the view of the most recent log entries.

@@ -7,6 +7,7 @@ use quorate_core::{
     Row, RuleFired, Shape, Summary, Table, Tone, Value, phrase, text,
 };
 
+use super::rules;
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::state::visits::TokenVisit;
 use crate::state::{Disk, Phase, Recovery, Totem};
@@ -80,13 +81,9 @@ impl Inspect<Disk> for Totem {
                     .copied()
                     .filter(|node| agreed.contains(*node))
                     .collect();
-                let label = text!("matching Joins");
-                view.meter = Some(Meter {
-                    label,
-                    counted: agreed,
-                    needed: proposed_members.len(),
-                    eligible: proposed_members,
-                });
+                let meter = Meter::new(text!("matching Joins"), agreed, proposed_members.len())
+                    .quorum_for(&[rules::PROPOSES_RING.info()]);
+                view.meter = Some(Meter { eligible: proposed_members, ..meter });
             }
             Phase::Commit { members, .. } => {
                 view.fields.push(Field::volatile(phrase!("new ring members"), nodes(*members)));
@@ -95,7 +92,10 @@ impl Inspect<Disk> for Totem {
         }
         view.cell_caption = Some(phrase!("messages by sequence number"));
         view.cell_rows = vec![message_row(self)];
-        view.fact = fact(&view.cell_rows[0]);
+        view.fact = match &view.meter {
+            Some(meter) => Fact::Tally(meter.label),
+            None => fact(&view.cell_rows[0]),
+        };
         view.group = Some(NodeGroup {
             id: ring.id.code(),
             label: text!(
@@ -127,7 +127,7 @@ impl Inspect<Disk> for Totem {
 /// The state of the latest message.
 fn fact(messages: &CellRow) -> Fact {
     let Some(last @ &Cell { position: Position::Pair(_, seq), .. }) = messages.cells.last() else {
-        return Fact::Note(text!("no data"), Tone::Neutral);
+        return Fact::Nothing;
     };
     Fact::Entry(match (last.is_gap(), last.committed) {
         (true, _) => text!("missing #{seq}"),

@@ -4,10 +4,11 @@ use quorate_core::diagrams::Note;
 use quorate_core::{
     Cell, CellEquality, CellRow, Command, DecidingIndex, ENTRIES_SHOWN_MAX, Fact, Field, Inspect,
     MessageView, Meter, NodeGroup, NodeId, NodeSet, NodeView, Operation, Parameters, Phrase,
-    Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value, phrase,
-    text,
+    Position, Relation, Role, Row, RuleFired, RuleInfo, Shape, Summary, Table, Text, Tone, Value,
+    phrase, text,
 };
 
+use super::rules;
 use crate::message::{Message, Notification, Repair, ServerState, Vote};
 use crate::state::extensions::{Comparison, SyncDecision, SyncReason};
 use crate::state::log::Log;
@@ -198,11 +199,12 @@ fn show_election(view: &mut NodeView, server: &Zab, election: &Election, quorums
     let own_ballot = server.ballot();
     if let Some(leader) = own_ballot.vote.leader {
         let supporters = election.supporters(&own_ballot);
+        let label = text!("votes for {leader}" as matching_votes);
+        let needed = quorums.min_quorum_size(supporters);
         view.meter = Some(Meter {
-            label: text!("votes for {leader}" as matching_votes),
-            counted: supporters.iter().collect(),
-            needed: quorums.min_quorum_size(supporters),
             eligible: quorums.voters().collect(),
+            ..Meter::new(label, supporters.iter().collect(), needed)
+                .quorum_for(&[rules::WAITS.info()])
         });
         if leader != server.me {
             view.relations.push(Relation {
@@ -318,12 +320,10 @@ const fn state(state: ServerState) -> &'static Phrase<0> {
 // ---- Leadership
 
 fn show_leadership(view: &mut NodeView, leadership: &Leadership, quorums: &Quorums) {
-    let (label, counted) = pending_quorum(leadership);
-    view.meter = label.map(|label| Meter {
-        label,
-        counted: counted.iter().filter(|node| quorums.is_voter(*node)).collect(),
-        needed: quorums.min_quorum_size(counted),
-        eligible: quorums.voters().collect(),
+    view.meter = pending_quorum(leadership).map(|(label, counted, rule)| {
+        let voters = counted.iter().filter(|node| quorums.is_voter(*node)).collect();
+        let meter = Meter::new(label, voters, quorums.min_quorum_size(counted)).quorum_for(&[rule]);
+        Meter { eligible: quorums.voters().collect(), ..meter }
     });
     let sync_relation = |(learner, handler): &(NodeId, LearnerHandler)| {
         let (decision, count) =
@@ -339,24 +339,26 @@ fn show_leadership(view: &mut NodeView, leadership: &Leadership, quorums: &Quoru
     }
 }
 
-/// Returns a label for the quorum that the leader is waiting for, and the servers that have
-/// responded so far.
-fn pending_quorum(leadership: &Leadership) -> (Option<Text>, NodeSet) {
+/// Returns a label for the quorum that the leader is waiting for, the servers that have responded
+/// so far, and the rule that the quorum enables.
+fn pending_quorum(leadership: &Leadership) -> Option<(Text, NodeSet, &'static RuleInfo)> {
     let epoch = leadership.epoch;
-    match leadership.phase {
+    Some(match leadership.phase {
         Phase::Discovery if !leadership.is_epoch_fixed => {
             let connected = leadership.accepted_epochs.keys().copied().collect();
-            (Some(text!("servers connected")), connected)
+            (text!("servers connected"), connected, rules::PROPOSES_EPOCH.info())
         }
-        Phase::Discovery => (Some(text!("accepted epoch {epoch}")), leadership.epoch_acks),
+        Phase::Discovery => {
+            (text!("accepted epoch {epoch}"), leadership.epoch_acks, rules::ADOPTS_HISTORY.info())
+        }
         Phase::Synchronization => {
-            (Some(text!("synced to epoch {epoch}")), leadership.new_leader_acks)
+            (text!("synced to epoch {epoch}"), leadership.new_leader_acks, rules::LEADS.info())
         }
-        Phase::Broadcast => leadership.outstanding.first().map_or_else(
-            || (None, NodeSet::default()),
-            |first| (Some(text!("ACKs for {zxid}", zxid = first.zxid)), first.acks),
-        ),
-    }
+        Phase::Broadcast => {
+            let first = leadership.outstanding.first()?;
+            (text!("ACKs for {zxid}", zxid = first.zxid), first.acks, rules::COMMITS.info())
+        }
+    })
 }
 
 fn learners_table(leadership: &Leadership) -> Table {

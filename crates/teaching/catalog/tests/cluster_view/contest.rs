@@ -46,7 +46,7 @@ fn each_request_colors_its_messages_and_promises() {
     assert!(find_by_class(&preparing, "key-entry").is_empty(), "a name needs no key");
     let replying = picture(&timeline(DUEL, 28), size);
     assert_eq!(colored(&replying, "message", "contender-2"), ["✓ Promise 1.2"; 2]);
-    assert!(colored(&replying, "message", "contender-1").contains(&"✗ Nack 1.2".to_owned()));
+    assert!(colored(&replying, "message", "contender-1").contains(&"✗ Nack 1.0".to_owned()));
     let decided = picture(&timeline(DUEL, 900), size);
     assert_eq!(colored(&decided, "fact", "contender-2")[..3], ["learned 6"; 3]);
 }
@@ -54,7 +54,7 @@ fn each_request_colors_its_messages_and_promises() {
 #[test]
 fn a_short_marker_names_its_client() {
     let narrow = picture(&timeline(DUEL, 17), Size::new(240.0, 300.0));
-    assert_eq!(colored(&narrow, "message", "contender-1")[0], "PrX");
+    assert_eq!(colored(&narrow, "message", "contender-1")[0], "X");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Checks what free play shows beside nodes and clients.
 
+use std::collections::BTreeSet;
+
 use quorate_core::time::MILLISECOND;
 use quorate_diagram::{ClusterDiagram, ClusterOptions, ClusterPicture, Highlights};
 
@@ -79,6 +81,8 @@ fn free_play_shows_nothing_redundant_or_hidden() {
     let paused = "raft n3 c1 w0 d10~10 fire A election~200 pause B~210 X A S1~300 X A S2";
     for (script, time, text, count) in [
         ("basic-paxos n3 c1 w0~10 X A S5", 300, "learned", 0),
+        ("rumor n5 c1 w0", 10, "no data", 0),
+        ("totem n3 c1 w0", 600, "no data", 0),
         ("rumor n5~9 cut A-BCDE", 10, "cut off", 0),
         ("rumor n4~9 cut AB-CD", 10, "cut off", 2),
         (paused, 400, "held", 1),
@@ -88,4 +92,41 @@ fn free_play_shows_nothing_redundant_or_hidden() {
         let found = texts(&picture.shape).into_iter().filter(|it| *it == text);
         assert_eq!(found.count(), count, "{script}");
     }
+}
+
+#[test]
+fn scuttlebutt_fills_the_nodes_that_have_the_latest_write() {
+    let script = "scuttlebutt n3 c1 w0~10 X A S1~3000 cut C-AB~3010 X A S5~6000 crash B";
+    for (time, expected) in [(2_900, 3), (5_900, 2), (6_100, 1)] {
+        let picture =
+            ClusterPicture::new(&timeline(script, time), &options(), &Highlights::default(), true);
+        assert_eq!(find_by_class(&picture.shape, "has-update").len(), expected, "{time}");
+    }
+}
+
+#[test]
+fn a_large_cluster_hides_its_idle_links_but_keeps_them_selectable() {
+    for (nodes, links, idle) in [(8, 28, 0), (9, 36, 36)] {
+        let run = timeline(&format!("raft n{nodes} c0"), 600);
+        let shape = ClusterPicture::new(&run, &options(), &Highlights::default(), true).shape;
+        let counts = ["hit", "is-idle"].map(|it| find_by_class(&shape, it).len());
+        assert_eq!(counts, [links, idle]);
+    }
+}
+
+#[test]
+fn markers_are_abbreviated_only_to_tell_kinds_apart() {
+    let mut run = timeline("zab n5 c0", 0);
+    let mut counts = [0; 2];
+    while run.clock() < 400 * MILLISECOND && run.step() {
+        let shape = ClusterPicture::new(&run, &options(), &Highlights::default(), true).shape;
+        let kinds = BTreeSet::from_iter(
+            ClusterDiagram::new(run.world(), &options()).messages.iter().map(|it| it.kind),
+        );
+        let mut glyphs = find_by_class(&shape, "glyph").into_iter().map(|it| it.content());
+        let has_letters = glyphs.any(|it| it.len() == 2 && it.is_ascii());
+        assert!(!has_letters || kinds.len() > 1, "{kinds:?}");
+        counts[usize::from(has_letters)] += 1;
+    }
+    assert!(counts.iter().all(|it| *it > 0), "{counts:?}");
 }

@@ -8,6 +8,7 @@ mod stage;
 mod staging;
 mod subjects;
 mod symbols;
+mod tallies;
 mod wording;
 
 use quorate_catalog::{CatalogExample, examples};

@@ -102,8 +102,8 @@ impl Viewer {
             let needs_role = diagram.layout.radius >= ROLE_RADIUS_MIN
                 && node.is_some_and(|it| !fact.starts_with(&it.label));
             let required: &[_] = match participant.class().starts_with("node") {
-                true if needs_role => &["node-name", "fact", "label"],
-                true => &["node-name", "fact"],
+                true if needs_role => &["node-name", "label"],
+                true => &["node-name"],
                 false => &["name"],
             };
             let missing = required.iter().filter(|it| find_by_class(participant, it).is_empty());
@@ -118,7 +118,7 @@ impl Viewer {
             let id = format!("message-{}", message.id);
             let shape =
                 drawn.iter().find(|it| it.id() == Some(&id)).expect("every message is drawn");
-            if find_by_class(shape, "glyph").is_empty() {
+            if find_by_class(shape, "marker").is_empty() {
                 if previous.contains_key(&id) || diagram.messages.len() <= MARKERS_MAX {
                     self.found.insert(format!("{} has no marker", message.kind));
                 }

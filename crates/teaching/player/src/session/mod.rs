@@ -13,6 +13,7 @@ mod narration;
 mod properties;
 mod seek;
 mod start;
+mod tally;
 
 use std::cell::RefCell;
 
@@ -49,6 +50,9 @@ pub struct Session {
     pub(crate) narrative: RefCell<Narrative>,
     /// True while guided playback fast-forwards, so that routine messages would only flicker.
     pub(crate) is_blurred: bool,
+    /// True once guided playback has nothing more to say.
+    pub(crate) has_guide_ended: bool,
+    tally: RefCell<tally::TallyCache>,
     panels: PanelCache,
     /// Playback does not wait at a script's prompts before this tick.
     unattended_until: Tick,

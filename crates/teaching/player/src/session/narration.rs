@@ -103,6 +103,7 @@ impl Session {
 
     /// The styles of the messages in flight. In manual delivery, none is reduced to a dot.
     pub fn emphasis(&self) -> Emphasis {
+        let tally = self.final_tally();
         let Some(mut narrative) = self.narrative() else { return Emphasis::default() };
         let has_room = narrative.has_room_for_names(&self.timeline);
         // The author of a script who steps through it needs to read every message.
@@ -137,7 +138,7 @@ impl Session {
             Some((message.id, style))
         });
         let loss = narrative.narrated_loss(&self.timeline);
-        Emphasis { styles: styles.collect(), named, hides_dots, has_dots, loss }
+        Emphasis { styles: styles.collect(), named, hides_dots, has_dots, loss, tally }
     }
 }
 

@@ -71,6 +71,8 @@ impl Session {
             stall_reason: None,
             narrative: RefCell::default(),
             is_blurred: false,
+            has_guide_ended: false,
+            tally: RefCell::default(),
             panels: PanelCache::default(),
             unattended_until: 0,
             digest_differs: false,

@@ -4,18 +4,18 @@
 //! among logs, values, fields and quorums.
 //!
 //! The rows form a column, or share lines if the room is flat. If they still do not fit, the least
-//! important give way, but never a fact or a row that the lesson highlights.
+//! important give way, but never a fact, a final tally or a row that the lesson highlights.
 
-use quorate_core::{Language, NodeId, Tone, tr};
+use quorate_core::{Language, Meter, NodeId, Tone, tr};
 
 use super::Highlights;
 use super::label::{CellStyle, Label};
 use super::participant::{LEASE_SIZE, headline_font};
+use super::tally::tally;
 use crate::cluster::fact::Chip;
 use crate::cluster::layout::{Facing, Seat};
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClientVisual, ClusterDiagram};
-use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::marks::enclosing;
@@ -32,6 +32,8 @@ const LARGE_VALUE_RADIUS: f64 = 24.0;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Detail {
     Fact,
+    /// The tally that the current sentence describes.
+    FinalTally,
     /// The fields that a lesson reveals.
     Fields,
     /// The log, or the values that replace it.
@@ -45,13 +47,13 @@ pub(super) enum Detail {
     Badge,
     /// The quorum that a node is collecting in free play.
     Tally,
-    /// What that quorum is for.
-    Attempt,
-    /// The size of that quorum, which its line also shows.
-    Threshold,
 }
 
 impl Detail {
+    const fn is_tally(self) -> bool {
+        matches!(self, Self::Tally | Self::FinalTally)
+    }
+
     /// The name of the element that the row belongs to.
     pub(super) const fn element(self) -> &'static str {
         match self {
@@ -95,7 +97,7 @@ impl Caption {
         let Seat { at, room, facing } = *seat;
         let height = height(&lines);
         // A tally comes and goes, so it extends the caption without moving the other rows.
-        let steady = rows.iter().take_while(|row| row.0 < Detail::Tally).count();
+        let steady = rows.iter().take_while(|row| !row.0.is_tally()).count();
         let steady_lines = self::lines(&rows[..steady], wrap);
         let mut top =
             (at.y - self::height(&steady_lines) / 2.0).max(room.top).min(room.bottom - height);
@@ -177,16 +179,16 @@ pub(super) fn node_rows(
 ) -> Vec<Row> {
     let (layout, language) = (&diagram.layout, diagram.options.language);
     let font = Font { is_bold: !matches!(node.tone, Tone::Neutral | Tone::Down), ..Font::LABEL };
-    let mut rows =
-        vec![(Detail::Role, Label::wrapped("label", font, &node.role_text(language), width))];
+    let role = Label::wrapped("label", font, &node.role_text(language), width);
     let note = |text: &str| Label::wrapped("remark", Font::LABEL, text, width);
+    let mut rows = Vec::new();
     if diagram.options.shows_facts {
-        let fact = diagram.fact(node);
-        // "learned 5" already names the role.
-        rows.retain(|_| fact.as_ref().is_none_or(|it| !it.text.starts_with(&node.label)));
-        rows.extend(fact.map(|it| (Detail::Fact, Label::chip(&it, "", width))));
-    } else if node.has_headline() && headline_font(node, layout).is_none() {
-        rows.push((Detail::Headline, note(&node.headline)));
+        rows = fact_rows(role, node, diagram, width);
+    } else {
+        rows.push((Detail::Role, role));
+        if node.has_headline() && headline_font(node, layout).is_none() {
+            rows.push((Detail::Headline, note(&node.headline)));
+        }
     }
     rows.push((Detail::Badge, note(&node.badge)));
     if node.lease.is_some() {
@@ -214,39 +216,40 @@ pub(super) fn node_rows(
                 .unwrap_or_else(|| Label::wrapped("meter remark", Font::LABEL, &meter.text, width)),
         ));
     }
-    rows.extend(tally_rows(node, diagram, width));
     rows
 }
 
-/// The quorums that a node is collecting in free play, each below its purpose.
-fn tally_rows(node: &NodeVisual, diagram: &ClusterDiagram, width: f64) -> Vec<Row> {
-    let Some(fact) = &node.fact else { return Vec::new() };
-    let tone = match diagram.contender_of_node(node.id) {
-        Some(client) => class::contender(client),
-        None => class::tone(node.tone),
+/// The role, one fact and the tally, which make three lines in free play.
+fn fact_rows(role: Label, node: &NodeVisual, diagram: &ClusterDiagram, width: f64) -> Vec<Row> {
+    let (tallies, fact) = (diagram.tallies(node), diagram.fact(node));
+    let purpose = |meter: &Meter| {
+        Label::wrapped("remark", Font::LABEL, &meter.label.render(diagram.options.language), width)
     };
-    let mut rows = Vec::new();
-    for meter in &fact.tallies {
-        if !fact.attempt.is_empty() {
-            let label = Label::wrapped("attempt", Font::LABEL_BOLD, &fact.attempt, width);
-            rows.push((Detail::Attempt, label));
-        } else if !fact.names_tally() || fact.tallies.len() > 1 {
-            rows.push((
-                Detail::Attempt,
-                Label::wrapped("remark", Font::LABEL, &meter.label, width),
-            ));
+    let attempt = node.fact.as_ref().map_or("", |it| &it.attempt);
+    // "learned 5" already names the role.
+    let fact_is_role = fact.as_ref().is_some_and(|it| it.text.starts_with(&node.label));
+    let chip = fact.map(|it| (Detail::Fact, Label::chip(&it, "", width)));
+    let role = match tallies {
+        _ if fact_is_role => None,
+        [_, ..] if !attempt.is_empty() => {
+            Some((Detail::Role, Label::wrapped("label", Font::LABEL_BOLD, attempt, width)))
         }
-        let seats = Label::tally(meter, tone);
-        let needs = tr!(diagram.options.language, "needs {needed}", needed = meter.needed);
-        let needs = Label::text("remark", Font::LABEL, &needs);
-        let full = Label::join(true, &[seats.clone(), needs.clone()]);
-        if full.size.width <= width {
-            rows.push((Detail::Tally, full));
-        } else if seats.size.width <= width {
-            rows.extend([(Detail::Tally, seats), (Detail::Threshold, needs)]);
-        } else {
-            rows.push((Detail::Tally, Label::wrapped("remark", Font::LABEL, &meter.count, width)));
+        _ => Some((Detail::Role, role)),
+    };
+    let mut rows = Vec::from_iter(role);
+    let final_meters = diagram.final_meters(node);
+    match final_meters {
+        // The fact already describes the next step, and would mislabel the tally.
+        [meter] if !fact_is_role => rows.push((Detail::Fact, purpose(meter))),
+        [meter] => rows.extend(chip.into_iter().chain([(Detail::Tally, purpose(meter))])),
+        _ => rows.extend(chip),
+    }
+    let detail = if final_meters.is_empty() { Detail::Tally } else { Detail::FinalTally };
+    for meter in tallies {
+        if tallies.len() > 1 {
+            rows.push((Detail::Tally, purpose(meter)));
         }
+        rows.push((detail, tally(meter, node, diagram, width)));
     }
     rows
 }

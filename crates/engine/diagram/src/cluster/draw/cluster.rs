@@ -2,8 +2,8 @@
 
 use std::f64::consts::FRAC_1_SQRT_2;
 
-use quorate_core::Service;
 use quorate_core::staging::ClusterDetail;
+use quorate_core::{Meter, Service};
 
 use super::caption::{Caption, Detail, client_rows, node_rows};
 use super::elements::fixed_elements;
@@ -50,8 +50,8 @@ pub struct ClusterDrawing {
 }
 
 struct Participant {
-    /// The revision, the room and the fact from which a node was drawn.
-    source: Option<(u64, Area, Option<Chip>)>,
+    /// The revision, the room, the fact and the final tally from which a node was drawn.
+    source: Option<(u64, Area, Option<Chip>, Vec<Meter>)>,
     shape: Shape,
     caption: Caption,
 }
@@ -92,7 +92,8 @@ impl ClusterDrawing {
         for node in &diagram.nodes {
             let Some(seat) = partition::free_seat(node.id, diagram, titles) else { continue };
             let fact = layout.has_captions.then(|| diagram.fact(node)).flatten();
-            let source = Some((node.revision, seat.room, fact));
+            let source =
+                Some((node.revision, seat.room, fact, diagram.final_meters(node).to_vec()));
             let cached = previous.next().filter(|it| it.source == source);
             self.participants.push(cached.unwrap_or_else(|| {
                 let rows = layout

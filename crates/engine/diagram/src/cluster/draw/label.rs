@@ -29,10 +29,6 @@ const DOT_RADIUS: f64 = 3.4;
 /// The maximum number of dots in a meter. With more eligible nodes than this, the meter shows only
 /// its text.
 const DOTS_MAX: usize = 9;
-/// The space for a seat in a tally, and the gap at the quorum's line. A seat fits a node's name,
-/// and five fit beside a node in the narrowest view.
-const SEAT_SIZE: f64 = 16.0;
-const QUORUM_GAP: f64 = 5.0;
 
 /// A shape centered on the origin, and its size.
 #[derive(Clone, Debug)]
@@ -260,28 +256,6 @@ impl Label {
             shape.push(Shape::line("line", Point::new(x, -6.0), Point::new(x, 6.0)));
         }
         Self { shape, size }
-    }
-
-    /// A seat for each eligible node, with a line at the quorum size. The counted nodes fill the
-    /// seats from the left, in the color of the class `tone`.
-    pub(super) fn tally(meter: &MeterVisual, tone: &str) -> Self {
-        let size = Size::new(SEAT_SIZE * meter.eligible as f64 + QUORUM_GAP, SEAT_SIZE);
-        let x = |seats: usize| SEAT_SIZE * seats as f64 - size.width / 2.0;
-        let mut shape = Shape::group(&format!("tally {tone}")).with_accessible_name(&meter.text);
-        for index in 0..meter.eligible {
-            let circle = Shape::circle("seat", (SEAT_SIZE - 1.0) / 2.0);
-            let seat = match meter.members.get(index) {
-                Some(node) => Shape::group("is-counted")
-                    .with(circle)
-                    .with(Self::text("", Font::LABEL_BOLD, &node.to_string()).shape),
-                None => circle,
-            };
-            let gap = if index < meter.needed { 0.0 } else { QUORUM_GAP };
-            shape.push(seat.at(Point::new(x(index) + SEAT_SIZE / 2.0 + gap, 0.0)));
-        }
-        let x = x(meter.needed.min(meter.eligible)) + QUORUM_GAP / 2.0;
-        let [top, bottom] = [-0.5, 0.5].map(|it| Point::new(x, it * SEAT_SIZE));
-        Self { shape: shape.with(Shape::line("line", top, bottom)), size }
     }
 
     /// Returns the shape centered in `area`, in coordinates relative to `origin`.

@@ -1,12 +1,12 @@
 //! The keys below the cluster view and the grid.
 
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{Argument, CompactSort, Service, text, tr};
+use quorate_core::{Argument, CompactSort, Meter, Service, text, tr};
 
 use super::label::{CellStyle, LINE_HEIGHT, Label};
 use super::message::DOT_RADIUS;
 use super::pill::DISK;
-use super::{Highlights, participant};
+use super::{Highlights, participant, tally};
 use crate::cluster::ClusterDiagram;
 use crate::cluster::cell_row::{CellVisual, cell_class};
 use crate::cluster::layout::KEY_LINE_HEIGHT;
@@ -112,6 +112,12 @@ fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Labe
     };
     if diagram.spread_trace.is_some() {
         add(Shape::path("spread-trace", "M-9 0H9"), 18.0, tr!(language, "who told whom"));
+    }
+    let mut tallies = diagram.nodes.iter().flat_map(|node| diagram.tallies(node));
+    if let Some(&Meter { needed, .. }) = tallies.next().filter(|_| diagram.layout.has_captions)
+        && tallies.all(|meter| meter.needed == needed)
+    {
+        add(tally::quorum_line(0.0), 4.0, &tr!(language, "needs {needed}"));
     }
     if highlights.emphasis.has_dots {
         add(Shape::circle("dot-key", DOT_RADIUS), 12.0, tr!(language, "routine message"));

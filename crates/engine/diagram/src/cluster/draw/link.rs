@@ -16,6 +16,9 @@ use crate::graphics::number::push_line;
 use crate::graphics::placement::Placement;
 use crate::graphics::shape::{Shape, rotated};
 
+/// With more nodes, a mesh of idle links hides the messages.
+const IDLE_MESH_NODES_MAX: usize = 8;
+
 /// Renders all links, with the relation arrows on top.
 pub(super) fn links(diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
     let mut layer = Shape::group("links");
@@ -118,6 +121,10 @@ fn is_used(link: &LinkVisual, diagram: &ClusterDiagram, highlights: &Highlights)
 
 /// True if an intact link appears only when it is hovered or selected.
 fn is_hidden(link: &LinkVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
+    // The trail of a message shows its link, so that no line blinks with the routine traffic.
+    if diagram.options.shows_facts && diagram.nodes.len() > IDLE_MESH_NODES_MAX {
+        return link.delay.is_none();
+    }
     (diagram.nodes.iter().any(|it| it.ring.is_some()) || diagram.hides(ClusterDetail::Links))
         && !is_used(link, diagram, highlights)
 }

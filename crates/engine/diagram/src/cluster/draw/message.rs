@@ -27,6 +27,8 @@ const WAITING_MARKERS_MAX: usize = 20;
 const CONTEST_MARKERS_MAX: usize = 10;
 /// A circle of [`MARKER_RADIUS`] with a point on its right.
 const MARKER: &str = "M17 0L6.5 8.3A10.5 10.5 0 1 1 6.5-8.3Z";
+/// The same at two thirds of the size, for a marker without a glyph.
+const PLAIN_MARKER: &str = "M11.3 0L4.3 5.5A7 7 0 1 1 4.3-5.5Z";
 const ARROWHEAD: &str = "M6 0L-6 5L-3.5 0L-6-5Z";
 /// The arrowhead in front of a name, with its base at the origin.
 const TIP: &str = "M8 0L0 4.5V-4.5Z";
@@ -53,6 +55,10 @@ impl Symbol {
     fn shape(self, message: &MessageVisual, angle: f64) -> Shape {
         match self {
             Self::Marker if let Some(name) = &message.carried_name => named(message, name),
+            Self::Marker if message.is_plain => {
+                Shape::group(if message.marker.is_reply { "marker is-reply" } else { "marker" })
+                    .with(rotated(Shape::path("head", PLAIN_MARKER), angle))
+            }
             Self::Marker => {
                 let glyph = if message.is_token {
                     Shape::path("glyph is-token", TOKEN)

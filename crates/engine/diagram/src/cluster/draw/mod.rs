@@ -13,6 +13,7 @@ mod message;
 mod participant;
 mod partition;
 mod pill;
+mod tally;
 
 pub use cluster::ClusterDrawing;
 pub(crate) use grid::grid;

@@ -8,7 +8,7 @@ use quorate_core::{
     Tone, Value, phrase, text,
 };
 
-use super::names;
+use super::{names, rules};
 use crate::detectors::settings::Settings;
 use crate::detectors::state::Disk;
 use crate::detectors::status;
@@ -59,6 +59,7 @@ impl Inspect<Disk> for Heartbeats {
         view.cell_caption = Some(phrase!("suspicion of each member, in % of the threshold"));
         view.cell_rows.push(suspicion_row(self, settings));
         view.meter = votes_meter(self, settings);
+        view.attempt = view.meter.as_ref().map(|meter| meter.label);
         view.fact = Fact::Suspicion;
         view.tables.push(members_table(self, settings));
         view.relations = self.members.iter().filter_map(relation).collect();
@@ -151,7 +152,8 @@ fn votes_meter(node: &Heartbeats, settings: Settings) -> Option<Meter> {
     let (subject, member) = node.members.iter().find(is_awaiting_votes)?;
     let reporters = member.voters(true, node.pause_detector.last_step_at, settings.vote_validity);
     let label = text!("reported {member}", member = subject);
-    Some(Meter::new(label, [node.me].into_iter().chain(reporters).collect(), settings.quorum))
+    let counted = [node.me].into_iter().chain(reporters).collect();
+    Some(Meter::new(label, counted, settings.quorum).quorum_for(&[rules::ENOUGH_REPORT.info()]))
 }
 
 /// Renders a table that shows when each detector suspected each member.

@@ -7,6 +7,7 @@ use quorate_core::{
     Status, Tick, Unhashed, phrase, text,
 };
 
+use super::latest_write::LatestWrite;
 use crate::scuttlebutt::checks::properties::{
     CONVERGENCE, FRESH_AFTER_RESTART, NEVER_GOES_BACK, NO_RESURRECTION, NOTHING_MISSING,
     ONLY_OWNER_WRITES, RATES_ARE_CONSERVED,
@@ -37,6 +38,7 @@ pub struct History {
     rate_transfers: RateTransfers,
     /// The number of messages sent.
     message_count: Unhashed<u64>,
+    latest_write: Unhashed<LatestWrite>,
 }
 
 /// A participant's writes and a snapshot of its replica versions.
@@ -142,7 +144,12 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
             | Observation::Requested { .. }
             | Observation::Replied { .. } => return,
         };
+        self.latest_write.observe(node, cluster.volatile(node), cluster.now);
         self.track_convergence(node, cluster, report);
+    }
+
+    fn propagation(&self) -> Option<&dyn quorate_core::Propagation> {
+        Some(&*self.latest_write)
     }
 
     fn measure(&self, cluster: &View<'_>) -> Vec<Ratio> {
@@ -255,6 +262,7 @@ impl History {
             });
             participant.latest_entries.insert(entry.key, entry);
             self.writes_since_target += 1;
+            *self.latest_write = LatestWrite::new(node, current_version);
         }
         if has_reused_version {
             // A peer's replica may already be past the reused version and would then never receive

@@ -7,6 +7,7 @@ use quorate_core::{
     Tone, Value, phrase, text,
 };
 
+use super::rules;
 use crate::basic::acceptor::NumberComparison;
 use crate::basic::message::{Proposal, short_label};
 use crate::basic::number::ProposalId;
@@ -152,13 +153,14 @@ fn show_attempt(view: &mut NodeView, node: &BasicPaxos) {
     };
     let Some(command) = command else { return };
     view.request = Some(command.id);
-    let (client, value) = (command.id.client, short_label(&command.operation));
     view.attempt = node.proposer.current_number().map(|id| {
         let number = id.argument();
-        if node.proposer.own_value() == Some(command) {
-            text!("Ballot {number} for {client}'s value {value}")
+        if node.proposer.own_value() != Some(command) {
+            text!("{number} adopts {value}", value = short_label(&command.operation))
+        } else if matches!(node.proposer.phase(), Phase::Accepting { .. }) {
+            text!("phase 2 of {number}")
         } else {
-            text!("Ballot {number} adopts value {value}")
+            text!("phase 1 of {number}")
         }
     });
 }
@@ -172,15 +174,22 @@ fn promise_line(disk: &Disk) -> Text {
 
 /// The proposer's progress toward a quorum.
 fn meter(node: &BasicPaxos) -> Option<Meter> {
-    let (label, counted) = match node.proposer.phase() {
+    let (label, counted, value, rule) = match node.proposer.phase() {
         Phase::Preparing { promises, .. } => {
-            (phrase!("promises"), promises.keys().copied().collect())
+            let counted = promises.keys().copied().collect();
+            (phrase!("promises"), counted, node.proposer.own_value(), rules::LEADS.info())
         }
-        Phase::Accepting { proposal } => (phrase!("votes"), node.learner.voters(proposal)),
+        Phase::Accepting { proposal } => {
+            let counted = node.learner.voters(proposal);
+            (phrase!("votes"), counted, Some(proposal.value), rules::CHOSEN.info())
+        }
         Phase::Idle | Phase::BackingOff => return None,
     };
-    let eligible = node.layout.acceptors().collect();
-    Some(Meter { eligible, ..Meter::new(label.text(), counted, node.layout.quorum()) })
+    Some(Meter {
+        eligible: node.layout.acceptors().collect(),
+        request: value.map(|value| value.id),
+        ..Meter::new(label.text(), counted, node.layout.quorum()).quorum_for(&[rule])
+    })
 }
 
 /// Builds a table of the two most recently compared proposal numbers. The table highlights the

@@ -7,6 +7,7 @@ use quorate_core::{
     phrase, text,
 };
 
+use super::rules;
 use crate::basic::message::short_label;
 use crate::fast::coordinator::Phase;
 use crate::fast::message::Proposal;
@@ -59,7 +60,7 @@ impl Inspect<Disk> for FastPaxos {
             learned.map_or(Value::Nothing, value_of),
         ));
         view.fields.extend(quorum_fields(self));
-        view.meter = meter(self);
+        view.meter = meter(self, disk);
         view.group = disk.last_vote.filter(|_| learned.is_none()).map(voter_group);
         view.cell_rows = vec![proposals_row(self, disk), vote(disk, learned)];
         view.tables.push(votes_table(self));
@@ -143,11 +144,18 @@ fn quorum_fields(node: &FastPaxos) -> [Field; 2] {
 
 /// The progress toward a quorum. It counts promises for a coordinator in phase 1, and votes
 /// otherwise.
-fn meter(node: &FastPaxos) -> Option<Meter> {
+fn meter(node: &FastPaxos, disk: &Disk) -> Option<Meter> {
     if let Phase::Preparing { round, promises } = node.coordinator.phase() {
         let label = text!("promises, round {round}", round = round.argument());
         let counted = promises.keys().copied().collect();
-        return Some(Meter::new(label, counted, node.effective_quorums.0.size_for(*round)));
+        let meter = Meter::new(label, counted, node.effective_quorums.0.size_for(*round));
+        return Some(meter.quorum_for(&[
+            rules::OPENS.info(),
+            rules::IS_FREE.info(),
+            rules::MUST_PICK.info(),
+            rules::PICKS_ONLY_VALUE.info(),
+            rules::MAY_PICK.info(),
+        ]));
     }
     let rounds = node.learner.rounds();
     let learned = node.learner.learned();
@@ -172,10 +180,27 @@ fn meter(node: &FastPaxos) -> Option<Meter> {
     let label = phrase.with([short_label(&value.operation)]);
     let voters = voters.iter().collect::<Vec<_>>();
     let needed = node.effective_quorums.0.size_for(round);
+    // Every node counts the votes, but one tally is enough. The coordinator of a round keeps it,
+    // also for the recovery round that follows.
+    let is_tally = if learned.is_some() {
+        disk.last_tried > 0
+            && (disk.last_tried..=disk.last_tried + 1).contains(&round.number)
+            && voters.len() >= needed
+    } else {
+        node.coordinator.phase().round().is_some()
+    };
+    let rivals = rounds.get(&round)?.iter().filter(|(other, _)| *other != value);
+    let rivals = rivals.flat_map(|(other, voters)| voters.iter().map(move |it| (it, other.id)));
     // Show the quorum as complete once the value is learned, even if an injectable bug let the node
     // learn it with too few votes.
     let needed = if learned.is_some() { needed.min(voters.len()) } else { needed };
-    Some(Meter::new(label, voters, needed))
+    let outcomes = [rules::CHOSEN_FAST.info(), rules::CHOSEN.info(), rules::SEES_COLLISION.info()];
+    Some(Meter {
+        is_tally,
+        request: Some(value.id),
+        rivals: rivals.collect(),
+        ..Meter::new(label, voters, needed).quorum_for(&outcomes)
+    })
 }
 
 /// Returns the display group for the nodes that voted for this value.

@@ -7,6 +7,7 @@ use quorate_core::{
     Relation, Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value, phrase, text,
 };
 
+use super::rules;
 use crate::multi::bugs::IGNORES_DRIFT;
 use crate::multi::message::{ChosenSlots, Message};
 use crate::multi::settings::{ReadMode, Settings};
@@ -87,36 +88,25 @@ impl Inspect<Disk> for MultiPaxos {
         view.relations = relations(self, disk);
         let slots = Slots::of(self, disk);
         let mut durable_up_to = slots.last_slot();
+        let (promises_needed, votes_needed) = self.config.quorum_sizes(next_slot);
         match &self.role {
             Role::Follower => {}
             Role::PreCandidate(granted) => {
                 let label = text!("pre-votes");
-                view.meter = Some(quorum_progress(
-                    label,
-                    *granted,
-                    self.config.quorum_sizes(next_slot).0,
-                    non_members,
-                ));
+                let meter = quorum_progress(label, *granted, promises_needed, non_members);
+                view.meter = Some(meter.quorum_for(&[rules::PREPARES.info()]));
             }
             Role::Candidate(scout) => {
                 let label = text!("promises for ballot {ballot}", ballot = disk.promised);
-                view.meter = Some(quorum_progress(
-                    label,
-                    scout.promised_by,
-                    self.config.quorum_sizes(next_slot).0,
-                    non_members,
-                ));
+                let meter = quorum_progress(label, scout.promised_by, promises_needed, non_members);
+                view.meter = Some(meter.quorum_for(&[rules::LEADS.info()]));
             }
             Role::Leader(leadership) => {
                 if leadership.slot_in > next_slot {
                     let label = text!("votes for slot {slot}", slot = next_slot);
                     let votes = leadership.commanders.voters(next_slot);
-                    view.meter = Some(quorum_progress(
-                        label,
-                        votes,
-                        self.config.quorum_sizes(next_slot).1,
-                        non_members,
-                    ));
+                    let meter = quorum_progress(label, votes, votes_needed, non_members);
+                    view.meter = Some(meter.quorum_for(&[rules::CHOSEN.info()]));
                 }
                 let is_flushed = |slot: &u64| leadership.commanders.voters(*slot).contains(self.me);
                 let first_unflushed =
@@ -315,8 +305,8 @@ pub(crate) fn message(message: &Message) -> MessageView {
             ];
             (label, std::iter::once(ballot_field(*ballot)).chain(slots).collect())
         }
-        Message::Nack { promised } => (
-            text!("Nack {ballot}", ballot = *promised),
+        Message::Nack { rejected, promised } => (
+            text!("Nack {ballot}", ballot = rejected.0),
             vec![Field::volatile(phrase!("promised (ballot_num)"), (*promised).into())],
         ),
         Message::Heartbeat { ballot, round, chosen, lease } => (

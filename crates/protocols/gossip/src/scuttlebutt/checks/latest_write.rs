@@ -1,0 +1,62 @@
+//! Follows the spread of the latest write, for the cluster view.
+
+use quorate_core::{
+    Arrival, Compartment, NodeId, Parameters, Propagation, Rounds, SharedVec, SortedMap, Tick,
+};
+
+use crate::scuttlebutt::{ReplicaVersion, Scuttlebutt};
+
+/// The latest write and the nodes that have it.
+#[derive(Clone, Default)]
+pub(super) struct LatestWrite {
+    /// The writer, and the version of its state after the write.
+    write: Option<(NodeId, ReplicaVersion)>,
+    compartments: SortedMap<NodeId, Compartment>,
+    arrivals: SharedVec<Arrival>,
+}
+
+impl LatestWrite {
+    pub(super) fn new(owner: NodeId, version: ReplicaVersion) -> Self {
+        Self { write: Some((owner, version)), ..Self::default() }
+    }
+
+    /// Records what a node has after an event. A node that is down has no state.
+    pub(super) fn observe(&mut self, node: NodeId, state: Option<&Scuttlebutt>, now: Tick) {
+        let Some((owner, written)) = self.write else { return };
+        let held = state.and_then(|state| state.replicas.get(&owner)).map(|it| it.version);
+        let compartment = match held {
+            // The owner's next generation replaces the write at every node.
+            Some(held) if held.generation > written.generation => {
+                *self = Self::default();
+                return;
+            }
+            Some(held) if held.covers(written.generation, written.max) => {
+                if state.is_some_and(Scuttlebutt::has_left) {
+                    Compartment::Removed
+                } else {
+                    Compartment::Infective
+                }
+            }
+            _ => Compartment::Susceptible,
+        };
+        let previous = self.compartments.insert(node, compartment).unwrap_or_default();
+        if previous == Compartment::Susceptible && compartment != previous {
+            let from = state.and_then(|state| *state.last_sender).filter(|_| node != owner);
+            self.arrivals.push(Arrival { node, from, at: now });
+        }
+    }
+}
+
+impl Propagation for LatestWrite {
+    fn arrivals(&self) -> &SharedVec<Arrival> {
+        &self.arrivals
+    }
+
+    fn rounds(&self, _: &Parameters) -> Option<Rounds> {
+        None
+    }
+
+    fn compartment(&self, node: NodeId) -> Compartment {
+        self.compartments.get(&node).copied().unwrap_or_default()
+    }
+}
