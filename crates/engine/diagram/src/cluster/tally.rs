@@ -48,28 +48,38 @@ impl FinalTally {
         if !is_concluded(&before) || before == after {
             return None;
         }
-        let last_voter = match event.kind {
-            EventKind::Received { message, .. } => message.from,
-            EventKind::Written => node,
-            _ => return None,
-        };
-        for Meter { counted, eligible, .. } in &mut before {
-            let is_eligible = eligible.is_empty() || eligible.contains(&last_voter);
-            if is_eligible && !last_voter.is_client() && !counted.contains(&last_voter) {
-                counted.push(last_voter);
-            }
+        match event.kind {
+            EventKind::Received { message, .. } => add_voter(&mut before, message.from),
+            EventKind::Written => add_voter(&mut before, node),
+            // A node that waits for a timer has already counted its quorum.
+            _ => {}
         }
         before.iter().all(Meter::is_reached).then_some(Self { node, meters: before })
     }
 }
 
-impl ClusterDiagram {
-    /// The node's meters that the current sentence concerns, or none.
-    pub(crate) fn final_meters(&self, node: &NodeVisual) -> &[Meter] {
-        match &self.final_tally {
-            Some(tally) if tally.node == node.id && !node.is_down() => &tally.meters,
-            _ => &[],
+fn add_voter(meters: &mut [Meter], voter: NodeId) {
+    for Meter { counted, eligible, .. } in meters {
+        let is_eligible = !voter.is_client() && (eligible.is_empty() || eligible.contains(&voter));
+        if is_eligible && !counted.contains(&voter) {
+            counted.push(voter);
         }
+    }
+}
+
+impl ClusterDiagram {
+    /// The meters that the current sentence concerns, if the node no longer shows them itself.
+    pub(crate) fn final_meters(&self, node: &NodeVisual) -> &[Meter] {
+        let Some(FinalTally { node: id, meters }) = &self.final_tally else { return &[] };
+        // A node that goes on counting beyond its quorum also shows the late votes.
+        let is_still_shown = |meter: &Meter| {
+            let mut current = node.fact.iter().flat_map(|fact| &fact.tallies);
+            current.any(|it| it.label == meter.label && it.is_reached())
+        };
+        if *id != node.id || node.is_down() || meters.iter().all(is_still_shown) {
+            return &[];
+        }
+        meters
     }
 
     /// The meters that free play draws beside a node.

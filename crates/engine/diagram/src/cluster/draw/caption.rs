@@ -6,7 +6,7 @@
 //! The rows form a column, or share lines if the room is flat. If they still do not fit, the least
 //! important give way, but never a fact, a final tally or a row that the lesson highlights.
 
-use quorate_core::{Language, Meter, NodeId, Tone, tr};
+use quorate_core::{Language, Meter, NodeId, Tone, text, tr};
 
 use super::Highlights;
 use super::label::{CellStyle, Label};
@@ -223,7 +223,10 @@ pub(super) fn node_rows(
 fn fact_rows(role: Label, node: &NodeVisual, diagram: &ClusterDiagram, width: f64) -> Vec<Row> {
     let (tallies, fact) = (diagram.tallies(node), diagram.fact(node));
     let purpose = |meter: &Meter| {
-        Label::wrapped("remark", Font::LABEL, &meter.label.render(diagram.options.language), width)
+        // The label names only the leading value.
+        let is_split = !meter.rivals.is_empty() && !meter.is_reached();
+        let text = if is_split { text!("split votes") } else { meter.label };
+        Label::wrapped("remark", Font::LABEL, &text.render(diagram.options.language), width)
     };
     let attempt = node.fact.as_ref().map_or("", |it| &it.attempt);
     // "learned 5" already names the role.
