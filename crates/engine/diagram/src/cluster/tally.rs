@@ -74,7 +74,7 @@ impl ClusterDiagram {
         // A node that goes on counting beyond its quorum also shows the late votes.
         let is_still_shown = |meter: &Meter| {
             let mut current = node.fact.iter().flat_map(|fact| &fact.tallies);
-            current.any(|it| it.label == meter.label && it.is_reached())
+            meter.is_reached() && current.any(|it| it.label == meter.label && it.is_reached())
         };
         if *id != node.id || node.is_down() || meters.iter().all(is_still_shown) {
             return &[];
