@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use quorate_core::time::MILLISECOND;
-use quorate_diagram::{ClusterDiagram, ClusterOptions, ClusterPicture, Highlights};
+use quorate_diagram::{ClusterDiagram, ClusterOptions, ClusterPicture, Highlights, Shape};
 
 use super::{find_by_class, texts, timeline};
 
@@ -123,7 +123,7 @@ fn markers_are_abbreviated_only_to_tell_kinds_apart() {
         let kinds = BTreeSet::from_iter(
             ClusterDiagram::new(run.world(), &options()).messages.iter().map(|it| it.kind),
         );
-        let mut glyphs = find_by_class(&shape, "glyph").into_iter().map(|it| it.content());
+        let mut glyphs = find_by_class(&shape, "glyph").into_iter().map(Shape::content);
         let has_letters = glyphs.any(|it| it.len() == 2 && it.is_ascii());
         assert!(!has_letters || kinds.len() > 1, "{kinds:?}");
         counts[usize::from(has_letters)] += 1;
