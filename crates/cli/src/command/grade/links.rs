@@ -65,7 +65,7 @@ impl<'a> Row<'a> {
             pass,
             stars,
             actions: grade.actions,
-            digest: grade.world.as_ref().map(|world| format!("{:x}", world.digest())),
+            digest: grade.digest.map(|digest| format!("{digest:x}")),
             reason: (!pass).then_some(&grade.reason),
             judged: grade.outcome != Outcome::Ungradable,
             time: grade.solved_at,

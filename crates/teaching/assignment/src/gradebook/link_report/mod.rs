@@ -213,6 +213,7 @@ impl LinkReport {
             row.actions = Some(judgment.actions.len());
             row.best_action_count = exercise.authored_goal.best_action_count;
             row.solved_at = judgment.solved_at();
+            row.digest = Some(judgment.world.digest());
         }
         Ok(())
     }

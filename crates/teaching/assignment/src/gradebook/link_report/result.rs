@@ -65,6 +65,8 @@ pub struct LinkResult {
     pub copy_of: Option<usize>,
     /// The submitted scenario, if the link is valid.
     pub scenario: Option<Scenario>,
+    /// The trace digest at the end of the replay.
+    pub digest: Option<u64>,
     /// The cells of the input row.
     pub cells: Rc<[String]>,
 }
