@@ -60,7 +60,7 @@ impl NodeFact {
             Fact::Tally(text) => Chip::new(text.render(language), Tone::Request),
             Fact::Promise(text, _) => Chip::new(text.render(language), Tone::Neutral),
             Fact::Entry(text) => entry(text.render(language), view, options),
-            Fact::Suspicion => Chip::new(tr!(language, "trusted"), Tone::Neutral),
+            Fact::Suspicion => Chip::new(tr!(language, "seen as alive"), Tone::Neutral),
             Fact::Inferred if let Some(position) = end_of_log(view) => {
                 entry(tr!(language, "has {position}"), view, options)
             }

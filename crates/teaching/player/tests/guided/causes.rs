@@ -45,7 +45,7 @@ fn the_lost_message_is_shown_before_its_timeout() {
 fn a_proposer_gets_no_sentence_for_its_own_promise_or_a_second_for_one_instant() {
     let mut viewer = Viewer::open("1.basic-paxos.n3.x7.w0~0_3.ask.X.A.S5");
     let seen = sentences(viewer.watch(60.0));
-    assert!(seen[1].starts_with("A starts proposal") && !seen[2].starts_with('A'), "{seen:?}");
+    assert!(seen[1].starts_with("A starts ballot") && !seen[2].starts_with('A'), "{seen:?}");
     let mut viewer = Viewer::open("1.direct-mail.x7.w0~40.X.L.S5");
     assert!(viewer.watch(60.0).seen.is_sorted_by(|one, next| one.tick < next.tick));
 }

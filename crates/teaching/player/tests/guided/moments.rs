@@ -65,7 +65,7 @@ fn the_winner_of_a_contest_is_narrated_from_its_candidacy() {
 fn an_acceptors_promises_appear_in_their_order() {
     assert_in_order(
         "1.basic-paxos.n3.c2.x360854007.w0~400.ask.X.A.S5~400.ask.Y.C.S6",
-        &["B promises to reject proposals below 1.0", "B promises to reject proposals below 1.2"],
+        &["B promises to reject ballots below 1.0", "B promises to reject ballots below 1.2"],
     );
 }
 
