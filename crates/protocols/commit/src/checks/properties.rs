@@ -171,7 +171,7 @@ impl History {
                 history.is_decided_by(COORDINATOR) && *transaction > disk.latest_transaction()
             })?;
         Some(text!(
-            "{node} decided transfer {number}, but has no record of it after a restart",
+            "{node} decided transaction {number}, but has no record of it after a restart",
             node = COORDINATOR,
             number = transaction
         ))
@@ -240,7 +240,7 @@ impl History {
             report.violated(
                 NO_UNILATERAL,
                 phrase!(
-                    "{node} voted Yes on transfer {number} and then decided unilaterally",
+                    "{node} voted Yes on transaction {number} and then decided unilaterally",
                     node,
                     number
                 )
@@ -249,7 +249,7 @@ impl History {
         }
         if decision == Decision::Abort {
             let reason = phrase!(
-                "{node} aborted transfer {number} without a No vote, a crash or a timeout",
+                "{node} aborted transaction {number} without a No vote, a crash or a timeout",
                 node,
                 number
             )
@@ -261,7 +261,7 @@ impl History {
             report.violated(
                 UNANIMITY,
                 text!(
-                    "{node} committed transfer {number} without a Yes vote from {missing}",
+                    "{node} committed transaction {number} without a Yes vote from {missing}",
                     node = site,
                     number = transaction,
                 ),
@@ -271,7 +271,7 @@ impl History {
             report.violated(
                 PRECOMMIT_FIRST,
                 phrase!(
-                    "{node} committed transfer {number} before a majority had precommitted",
+                    "{node} committed transaction {number} before a majority had precommitted",
                     node,
                     number
                 )
@@ -318,7 +318,7 @@ impl TransactionHistory {
             report.violated(
                 NO_REVERSAL,
                 text!(
-                    "{node} has both committed and aborted transfer {number}",
+                    "{node} has both committed and aborted transaction {number}",
                     node = site,
                     number = transaction
                 ),
@@ -328,7 +328,7 @@ impl TransactionHistory {
             let has_both_decisions = !committed.is_empty() && !aborted.is_empty();
             (has_both_decisions && committed.union(aborted).len() > 1).then(|| {
                 text!(
-                    "transfer {number} is committed at {committed} and aborted at {aborted}",
+                    "transaction {number} is committed at {committed} and aborted at {aborted}",
                     number = transaction
                 )
             })

@@ -4,7 +4,7 @@ quorate_core::rules! {
     ACCEPTS_VOTE(node, voter, voters) from "PaxosCommit.tla, Phase2b" =
         "Acceptor {node} stores {voter}'s Yes vote (votes so far: {voters})";
     TAKES_OVER(node, number, ballot, acceptors) from "PaxosCommit.tla, Phase1a" is candidacy =
-        "{node} takes over transfer {number} with ballot {ballot} and asks {acceptors} for the \
+        "{node} takes over transaction {number} with ballot {ballot} and asks {acceptors} for the \
          votes they have accepted";
     PROMISES(node, ballot) from "PaxosCommit.tla, Phase1b" is vote =
         "{node} promises ballot {ballot} and reports the votes it has accepted";
@@ -19,6 +19,6 @@ quorate_core::rules! {
     ACCEPTS(node, ballot) from "PaxosCommit.tla, Phase2b" is vote =
         "{node} accepts the votes proposed in ballot {ballot}";
     DECIDES(node, number, decision, acceptors) from "PaxosCommit.tla, Decide" marks Commit =
-        "{node} decides to {decision} transfer {number} because {acceptors} accepted the proposed \
-         votes";
+        "{node} decides to {decision} transaction {number} because {acceptors} accepted the \
+         proposed votes";
 }

@@ -2,13 +2,15 @@
 
 quorate_core::rules! {
     PRECOMMITS(node, number, voters) from "Skeen 1981, three-phase commit" =
-        "{node} has Yes votes from {voters} and sends PreCommit for transfer {number}";
+        "{node} has Yes votes from {voters} and sends PreCommit for transaction {number}";
     LOGS_ATTEMPT(node, number, decision) from "Keidar and Dolev 1995, Last_Attempt" is vote =
-        "{node} logs a pre{decision} for transfer {number} and acknowledges it";
+        "{node} logs a pre{decision} for transaction {number} and acknowledges it";
     DECIDES(node, number, decision, sites) from "Keidar and Dolev 1995, quorum" marks Commit =
-        "{node} decides to {decision} transfer {number} because {sites} logged the pre{decision}";
+        "{node} decides to {decision} transaction {number} because {sites} logged the \
+         pre{decision}";
     TAKES_OVER(node, number, ballot) from "Keidar and Dolev 1995, recovery" is candidacy =
-        "{node} takes over transfer {number} with ballot {ballot} and requests every node's state";
+        "{node} takes over transaction {number} with ballot {ballot} and requests every node's \
+         state";
     REPORTS_STATE(node, leader, ballot) from "Keidar and Dolev 1995, Last_Elected" is vote =
         "{node} joins ballot {ballot} and reports its state to {leader}";
     REJECTS(node, ballot, joined) from "Keidar and Dolev 1995, Last_Elected" =
