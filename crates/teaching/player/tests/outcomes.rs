@@ -120,7 +120,7 @@ fn races_show_a_collision_or_alternate_between_adoption_and_duel_for_any_seed() 
                 let count = |id| rules().filter(|it| it.rule.id == id).count();
                 let is_simultaneous = scenario.actions[0].at == scenario.actions[1].at;
                 let is_shown = match expected {
-                    _ if is_broadcast => count("SEES_COLLISION") > 0,
+                    _ if is_broadcast => count("SEES_COLLISION") > 0 && count("CHOSEN_FAST") == 0,
                     "ADOPTS" => count(expected) > 0,
                     _ => count(expected) > 1 && is_simultaneous,
                 };

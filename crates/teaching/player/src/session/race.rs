@@ -11,10 +11,8 @@ use super::seed_search::{choose_seed, events};
 const START: Tick = 400 * MILLISECOND;
 /// A search looks no further than this.
 const END: Tick = 2 * START;
-/// The time between the playback position and the first proposal.
-const LEAD_IN: Tick = 10 * MILLISECOND;
 
-/// Returns a race with the settings of the `current` run, which opens just before the proposals.
+/// Returns a race with the settings of the `current` run, which opens at the first proposal.
 /// Returns `None` unless the protocol decides a single value.
 ///
 /// Broadcast proposals collide. Of two proposers, the second starts late and adopts the value of
@@ -49,7 +47,8 @@ fn proposals(setup: Setup, delay: Tick) -> Scenario {
         };
         ScheduledAction { at: Timestamp::at(tick), action }
     });
-    let end = Some(Timestamp::at(START - LEAD_IN));
+    // An earlier position would start with the reading time of an old sentence.
+    let end = Some(Timestamp::at(START));
     Scenario { actions: actions.into(), end, ..Scenario::new(setup) }
 }
 
@@ -59,9 +58,21 @@ const fn head_start(setup: &Setup) -> Tick {
     3 * min.midpoint(max)
 }
 
-/// True if the protocol marks an event as a fault, although the run has none.
+/// True if the first decision follows from a collision, which the protocol marks as a fault. A
+/// coordinator can also see a collision while another learner sees a fast quorum.
 fn has_collision(scenario: &Scenario) -> bool {
-    events(scenario, END).flat_map(|it| it.rules).any(|it| it.rule.mark == Some(Mark::Fault))
+    let mut consequences = Vec::new();
+    for event in events(scenario, END) {
+        let has_mark = |mark| event.rules.iter().any(|fired| fired.rule.mark == Some(mark));
+        let is_consequence = has_mark(Mark::Fault) || consequences.contains(&event.cause);
+        if has_mark(Mark::Commit) {
+            return is_consequence;
+        }
+        if is_consequence {
+            consequences.push(event.number);
+        }
+    }
+    false
 }
 
 fn has_adoption(scenario: &Scenario) -> bool {

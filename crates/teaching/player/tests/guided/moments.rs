@@ -6,7 +6,7 @@ use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
 use quorate_core::status::ProtocolStatus;
 use quorate_lesson::RunSide;
-use quorate_player::{ClusterOutcome, OutcomeKind, Player, Session, draft_steps};
+use quorate_player::{ClusterOutcome, Command, OutcomeKind, Player, Session, draft_steps, race};
 use quorate_scenario::decode;
 
 use super::viewer::Viewer;
@@ -154,4 +154,16 @@ fn message_loss_gets_a_warning_except_in_an_exercise() {
     let warning = player.warning(RunSide::First).expect("a warning");
     assert!(warning.reason.contains("loses messages"), "{warning:?}");
     assert_eq!(player.with_exercise(0).warning(RunSide::First), None);
+}
+
+#[test]
+fn a_race_starts_with_the_sentence_of_its_first_proposal() {
+    for link in ["1.basic-paxos", "1.fast-paxos"] {
+        let scenario = race(&player(link).scenario(), 7).expect("a single decision");
+        let mut player = Player::open(scenario, Session::open);
+        player.send(RunSide::First, Command::Play);
+        player.advance(16.0, &|| true);
+        let headline = player.headline(RunSide::First).unwrap_or_default();
+        assert!(headline.starts_with("X sends SET x 5"), "{link}: {headline}");
+    }
 }

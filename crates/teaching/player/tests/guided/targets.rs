@@ -69,8 +69,8 @@ fn random_faulty_runs_can_be_followed() {
 #[test]
 fn openings_are_short() {
     let limits = [
-        ("raft", 31.0),
-        ("multi-paxos", 26.0),
+        ("raft", 29.0),
+        ("multi-paxos", 24.0),
         ("basic-paxos", 22.0),
         ("fast-paxos", 22.0),
         ("zab", 34.0),
