@@ -49,10 +49,9 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         }
     }
 
-    let note = tr!(run, "The highest ID is on top.").to_owned();
     vec![
         Panel::new("phases", tr!(run, "Phases").to_owned(), phases),
-        Panel::new("election", tr!(run, "Latest election").to_owned(), lanes).note(note),
+        Panel::new("election", tr!(run, "Latest election").to_owned(), lanes),
         coordinators(run),
         cost(run, &messages),
         checks(run),

@@ -188,8 +188,7 @@ fn balance<V: Variant>(
     number: TransactionId,
 ) -> Tile {
     if disk.open_transaction.is_some() {
-        return Tile::new(Look::Solid(Tone::Request), disk.balance)
-            .note(tr!(run, "locked").to_owned());
+        return Tile::new(Look::Plain, disk.balance).note(tr!(run, "locked").to_owned());
     }
     let tile = Tile::new(Look::Plain, disk.balance);
     let entry = disk.entry(number);

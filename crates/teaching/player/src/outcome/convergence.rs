@@ -33,7 +33,8 @@ impl Observer<'_> {
         };
         let fact = fact.render(language);
         if count == total && !all.is_spreading {
-            return self.settled(fact);
+            // Nodes may still be gossiping, so the cluster need not look settled.
+            return self.outcome(OutcomeKind::Settled, tr!(language, "Converged."), fact);
         }
         let is_carrying = self.world.arriving().any(|it| match &it.packet {
             Packet::Message(message) => all.carriers.iter().any(|it| it.index() == message.kind()),

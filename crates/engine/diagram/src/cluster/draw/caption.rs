@@ -16,6 +16,7 @@ use crate::cluster::fact::Chip;
 use crate::cluster::layout::{Facing, Seat};
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClientVisual, ClusterDiagram};
+use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::marks::enclosing;
@@ -273,7 +274,8 @@ pub(super) fn client_rows(client: &ClientVisual, language: Language, room: Area)
         let chip = Chip::value(
             parts.join(tr!(language, ", " as clause)),
             pending.is_empty(),
-            client.color,
+            // The default tint would suggest a term or a ballot.
+            client.color.or(Some(class::epoch(0))),
         );
 
         Label::chip(

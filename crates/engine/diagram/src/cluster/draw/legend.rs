@@ -25,28 +25,21 @@ pub(super) const LEGEND_LINE_HEIGHT: f64 = 17.0;
 /// The widths to which the names of messages are cut, until all of them fit.
 const NAME_WIDTHS: [f64; 7] = [f64::MAX, 150.0, 96.0, 72.0, 52.0, 36.0, 0.0];
 
-/// A symbol for messages, with their name and number.
+/// A symbol for messages, with their name.
 pub(super) struct KeyEntry {
     pub(super) symbol: Label,
     pub(super) tone: &'static str,
     pub(super) name: String,
-    pub(super) count: usize,
 }
 
 impl KeyEntry {
-    /// A limited width also drops the count.
     fn label(&self, width: f64) -> Label {
         let name = Label::text(
             "key-name",
             Font::LABEL_BOLD,
             &shortened(Font::LABEL_BOLD, self.name.clone(), width),
         );
-        let count = if self.count > 1 && width == f64::MAX {
-            format!("×{}", self.count)
-        } else {
-            String::new()
-        };
-        let Label { shape, size } = Label::join(true, &[self.symbol.clone(), name, remark(&count)]);
+        let Label { shape, size } = Label::join(true, &[self.symbol.clone(), name]);
         let shape = shape.set("class", &format!("key-entry {}", self.tone));
         Label { shape: shape.with_accessible_name(&self.name), size }
     }

@@ -388,19 +388,12 @@ pub(super) fn key_entries(
             Symbol::Bars => (tr!(language, "held" as messages), "tone-neutral"),
             Symbol::Dot => continue,
         };
-        match entries.iter_mut().find(|it| it.name == name) {
-            // One symbol stands for all messages that a wall stops, so a count would not match.
-            Some(entry) => {
-                entry.count += usize::from(!matches!(symbol, Symbol::Bars | Symbol::Cross));
-            }
-            None => {
-                let (width, shift) =
-                    if symbol == Symbol::Marker { (25.0, -1.5) } else { (10.0, 0.0) };
-                let shape =
-                    Shape::group("").with(symbol.shape(message, 0.0).at(Point::new(shift, 0.0)));
-                let symbol = Label { shape, size: Size::new(width, 2.0 * MARKER_RADIUS) };
-                entries.push(KeyEntry { symbol, tone, name: name.to_owned(), count: 1 });
-            }
+        if entries.iter().all(|it| it.name != name) {
+            let (width, shift) = if symbol == Symbol::Marker { (25.0, -1.5) } else { (10.0, 0.0) };
+            let shape =
+                Shape::group("").with(symbol.shape(message, 0.0).at(Point::new(shift, 0.0)));
+            let symbol = Label { shape, size: Size::new(width, 2.0 * MARKER_RADIUS) };
+            entries.push(KeyEntry { symbol, tone, name: name.to_owned() });
         }
     }
     entries
