@@ -12,7 +12,7 @@ pub(crate) fn open_picture_tab(fragment: &str) -> Page {
 }
 
 /// Saves a GIF in `savedBlob`. The export may take any time while it makes progress.
-pub(crate) fn save_gif(page: &Page) {
+fn save_gif(page: &Page) {
     page.find("button", "Save GIF").click();
     let script = "return files[0] ? null : document.querySelector('dialog progress')?.value ?? 0";
     let progress = || page.evaluate(script).as_f64();

@@ -3,9 +3,11 @@
 use std::fs;
 
 use quorate_tests::repository;
+use serde_json::json;
 
-use crate::figures::{open_picture_tab, save_gif};
+use crate::figures::open_picture_tab;
 use crate::page::PageBuilder;
+use crate::sharing::download;
 use crate::simulator::{FIVE_NODES, PANELS, run_fragment};
 
 /// A run with two leaders, one on each side of a network partition. One leader is committing an
@@ -13,23 +15,59 @@ use crate::simulator::{FIVE_NODES, PANELS, run_fragment};
 const PARTITION: &str = "#/lab?s=1.raft.n5.c2.x1.w0~100.fire.B.election~400.cut.AB-CDE\
     ~450.fire.C.election~600.X.B.S3~700.Y.C.S8~727.end";
 
-/// A run that opens just before its leader crashes.
-const FAILOVER: &str =
-    "#/lab?s=1.raft.n5.c1.x1.w0~100.fire.A.election~400.X.A.S5~700.crash.A~690.end";
+/// A lesson and a step of each family, in the rows of the README's picture.
+const FAMILIES: [&[(&str, &str, u32)]; 2] = [
+    &[("Raft", "raft/partition", 4), ("Paxos", "basic-paxos/recovery", 3)],
+    &[("ZAB", "zab/broadcast", 2), ("Gossip", "rumor/sixty-four", 2), ("Totem", "totem/repeat", 2)],
+];
 
-/// Exports the README's animation, as a user would. Run it with `cargo xtask readme-picture`.
+/// Arranges rows of titled SVG documents, and returns the bytes of a PNG. The pictures of a row
+/// have one height, and fill its width.
+const CONTACT_SHEET: &str = "return (async () => {
+    const [width, gap, titleHeight] = [1800, 24, 60];
+    const canvas = new OffscreenCanvas(width, width);
+    const context = canvas.getContext('2d');
+    context.fillStyle = 'white';
+    context.fillRect(0, 0, width, width);
+    context.fillStyle = 'black';
+    context.font = `600 36px ${getComputedStyle(document.body).fontFamily}`;
+    let top = 0;
+    for (const row of arguments[0]) {
+        const images = await Promise.all(row.map(async ([, svg]) => {
+            const image = new Image();
+            image.src = 'data:image/svg+xml,' + encodeURIComponent(svg);
+            await image.decode();
+            return image;
+        }));
+        const ratios = images.map((it) => it.width / it.height);
+        const height = (width - gap * (row.length + 1)) / ratios.reduce((a, b) => a + b);
+        let left = gap;
+        top += titleHeight;
+        images.forEach((image, index) => {
+            context.fillText(row[index][0], left, top - 14);
+            context.drawImage(image, left, top, height * ratios[index], height);
+            left += height * ratios[index] + gap;
+        });
+        top += height + gap;
+    }
+    const sheet = new OffscreenCanvas(width, Math.ceil(top));
+    sheet.getContext('2d').drawImage(canvas, 0, 0);
+    return [...new Uint8Array(await (await sheet.convertToBlob()).arrayBuffer())];
+})()";
+
+/// Exports the README's stills, as a user would. Run it with `cargo xtask readme-picture`.
 #[test]
 #[ignore = "overwrites a tracked file"]
-fn generator_readme_animation() {
-    let page = open_picture_tab(FAILOVER);
-    page.select_option("Show", "Cluster view");
-    page.find("button", "Animated").click();
-    page.set_range([690, 5000]);
-    save_gif(&page);
-    let bytes =
-        page.evaluate("return savedBlob.arrayBuffer().then((it) => [...new Uint8Array(it)])");
-    let gif: Vec<u8> = serde_json::from_value(bytes).expect("an array of bytes");
-    fs::write(repository().join(".github/demo.gif"), gif).expect("failed to write the animation");
+fn generator_readme_families() {
+    let export = |&(title, lesson, step): &(&'static str, &str, u32)| {
+        let page = open_picture_tab(&format!("#/lab?preset={lesson}&stop={step}"));
+        page.select(".story-picture .mark-badge");
+        (title, download(&page, "Save SVG").1)
+    };
+    let rows = FAMILIES.map(|row| row.iter().map(export).collect::<Vec<_>>());
+    let bytes = PageBuilder::new(PARTITION).open().evaluate_with(CONTACT_SHEET, vec![json!(rows)]);
+    let png: Vec<u8> = serde_json::from_value(bytes).expect("an array of bytes");
+    fs::write(repository().join(".github/families.png"), png).expect("failed to write the picture");
 }
 
 /// Regenerates the screenshot for link previews. Run it with `cargo xtask readme-picture`.
