@@ -10,7 +10,9 @@ fn protocol_page_shows_reference_sections() {
     let page = PageBuilder::new("#/gallery/protocol/raft").phone().open();
     page.find("link", "Normal operation").click();
     page.wait_until("the section", "return location.hash.endsWith('/section/normal-operation')");
-    page.reload();
+    // A reload would restore the reader's position instead, if it has already been saved.
+    drop(page);
+    let page = PageBuilder::new("#/gallery/protocol/raft/section/normal-operation").phone().open();
     page.wait_until(
         "the heading to scroll to the top",
         "const heading = document.activeElement;
