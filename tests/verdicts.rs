@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::random::{Purpose, Random, below};
-use quorate_history_checker::read::{AnyMonitor, Format, ModelKind, read};
+use quorate_history_checker::read::{AnyHistory, Format, ModelKind, read};
 use quorate_history_checker::{
     Bounds, Call, Check, ClientHistory, HistoryOf, Model, OnlineChecker, Register, RegisterInput,
     RegisterOutput, Store, Verdict, causal, check, sequential, session,
@@ -49,7 +49,7 @@ fn verdicts() -> String {
     for (name, text) in KEY_VALUE_HISTORIES {
         let parsed =
             read(text, Format::PorcupineKv, ModelKind::KeyValue).expect("history should parse");
-        let AnyMonitor::Text(model, history) = &parsed.history else {
+        let AnyHistory::Text(model, history) = &parsed.history else {
             panic!("expected a history with string values")
         };
         append_verdict(&mut lines, name, model, history, "");

@@ -135,7 +135,7 @@ impl AnyProtocol for RhaiProtocol {
         Rc::new(RhaiNode::new(self.0))
     }
 
-    fn history(&self) -> Rc<dyn AnyMonitor> {
+    fn monitor(&self) -> Rc<dyn AnyMonitor> {
         Rc::new(Observer::new(self.0))
     }
 

@@ -274,7 +274,7 @@ pub trait AnyProtocol: Sync {
     /// Creates a node that has never run, with an empty disk.
     fn spawn(&self) -> Rc<dyn AnyNode>;
     /// Creates a monitor in its initial state.
-    fn history(&self) -> Rc<dyn AnyMonitor>;
+    fn monitor(&self) -> Rc<dyn AnyMonitor>;
     /// See [`Protocol::DISK_NOTATION`].
     fn disk_notation(&self) -> Option<&'static DiskNotation>;
     /// Parses a node's initial disk contents from a scenario.
@@ -450,7 +450,7 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         P::EPIDEMIC
     }
 
-    fn history(&self) -> Rc<dyn AnyMonitor> {
+    fn monitor(&self) -> Rc<dyn AnyMonitor> {
         Rc::new(ErasedMonitor::<P>(P::Monitor::default()))
     }
 

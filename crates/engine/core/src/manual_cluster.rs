@@ -120,7 +120,7 @@ impl ManualCluster {
         let mut cluster = Self::new(protocol, nodes);
         let property_ids = protocol.properties().iter().map(|property| property.id).collect();
         cluster.checker = Some(Checker {
-            monitor: protocol.history(),
+            monitor: protocol.monitor(),
             property_ids,
             report: PropertyReport::default(),
         });

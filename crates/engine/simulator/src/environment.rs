@@ -21,7 +21,7 @@ impl FaultState for World {
     }
 
     fn monitor(&self) -> Option<&dyn AnyMonitor> {
-        self.history().map(AsRef::as_ref)
+        World::monitor(self).map(AsRef::as_ref)
     }
 
     fn has_cuts(&self) -> bool {

@@ -88,8 +88,8 @@ impl World {
             self.history_exemption.get_or_insert(NoVerdict::InitialState);
         }
         let weakest = self.all_parameters().map(|it| protocol.linearizable(it)).min();
-        let Some(monitor) = &mut self.monitor else { return };
-        let check = &mut monitor.client_history;
+        let Some(checker) = &mut self.checker else { return };
+        let check = &mut checker.client_history;
         check.promise = check.promise.min(weakest.unwrap_or(check.promise));
         if check.promise == Linearizable::Nothing || self.history_exemption.is_some() {
             check.cancel();
@@ -98,8 +98,8 @@ impl World {
 
     /// Records that a client has sent a new request.
     pub(crate) fn record_invocation(&mut self, command: &Command) {
-        let Some(monitor) = &mut self.monitor else { return };
-        let check = &mut monitor.client_history;
+        let Some(checker) = &mut self.checker else { return };
+        let check = &mut checker.client_history;
         if check.covers(command.operation)
             && let Some(online) = &mut check.online
         {
@@ -112,9 +112,9 @@ impl World {
 
     /// Records that a client no longer waits for its latest request, and checks any response.
     pub(crate) fn record_completion(&mut self, client: NodeId, record: &mut Record) {
-        let Some(monitor) = &mut self.monitor else { return };
+        let Some(checker) = &mut self.checker else { return };
         let Some(latest) = self.clients[client.index()].operations().last() else { return };
-        let check = &mut monitor.client_history;
+        let check = &mut checker.client_history;
         let is_covered = check.covers(latest.command.operation);
         let Some(online) = check.online.as_mut().map(Rc::make_mut) else { return };
         let Some(call) = online.pending.remove(&client) else { return };
@@ -139,8 +139,8 @@ impl World {
     /// Searches for a linearization if the history had too many concurrent operations to be checked
     /// during the run. Returns false if the search reached its limit.
     pub(crate) fn finish_history_check(&mut self) -> bool {
-        let Some(monitor) = &self.monitor else { return true };
-        let state = &monitor.client_history;
+        let Some(checker) = &self.checker else { return true };
+        let state = &checker.client_history;
         if state.promise == Linearizable::Nothing || state.online.is_some() {
             return true;
         }

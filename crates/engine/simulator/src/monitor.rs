@@ -133,8 +133,8 @@ impl LivenessObligation {
 
 /// Checks the properties of one run.
 #[derive(Clone)]
-pub(crate) struct Monitor {
-    history: Rc<dyn AnyMonitor>,
+pub(crate) struct PropertyChecker {
+    monitor: Rc<dyn AnyMonitor>,
     pub(crate) client_history: HistoryCheck,
     verdicts: Vec<Verdict>,
     report: PropertyReport,
@@ -164,7 +164,7 @@ struct LivenessTracker {
     restart_reason: Option<&'static Phrase<0>>,
 }
 
-impl Monitor {
+impl PropertyChecker {
     pub(crate) fn new(setup: &Setup, nodes: usize) -> Self {
         let protocol = setup.protocol;
         let status = |expectation| match expectation {
@@ -181,7 +181,7 @@ impl Monitor {
                 restart_reason: None,
             });
         Self {
-            history: protocol.history(),
+            monitor: protocol.monitor(),
             client_history: HistoryCheck::new(setup),
             liveness: liveness.collect(),
             verdicts: properties
@@ -219,18 +219,18 @@ impl Monitor {
         pending.map(|liveness| liveness.goal.property)
     }
 
-    pub(crate) const fn history(&self) -> &Rc<dyn AnyMonitor> {
-        &self.history
+    pub(crate) const fn monitor(&self) -> &Rc<dyn AnyMonitor> {
+        &self.monitor
     }
 
     pub(crate) fn measure(&self, cluster: AnyCluster<'_>) -> Vec<Ratio> {
-        self.history.measure(cluster)
+        self.monitor.measure(cluster)
     }
 
     /// Updates the goals of a property that the protocol's monitor reported as reached or pending.
     fn track_goals(&mut self, index: usize, is_reached: bool, is_response: bool, now: Tick) {
         for tracker in self.liveness.iter_mut().filter(|it| it.goal.property == index) {
-            let is_waiting = |node| self.history.waiting_nodes(index).contains(node);
+            let is_waiting = |node| self.monitor.waiting_nodes(index).contains(node);
             let is_pending = tracker.goal.node.map_or(!is_reached, is_waiting);
             tracker.pending_since = is_pending.then(|| tracker.pending_since.unwrap_or(now));
             if is_reached {
@@ -325,14 +325,14 @@ impl World {
 
     /// Passes an observation to the protocol's monitor, if property checking is enabled.
     pub(crate) fn observe(&mut self, observation: AnyObservation<'_>, record: &mut Record) {
-        let Some(monitor) = &mut self.monitor else { return };
-        let history = make_mut(&mut monitor.history, AnyMonitor::fork);
+        let Some(checker) = &mut self.checker else { return };
+        let monitor = make_mut(&mut checker.monitor, AnyMonitor::fork);
         let (processes, parameters, bugs) =
             (self.nodes.processes(), &self.kernel.setup.parameters, self.kernel.setup.bugs);
         let cluster = AnyCluster { processes, parameters, bugs, now: self.kernel.now };
-        history.observe(observation, cluster, &mut monitor.report);
+        monitor.observe(observation, cluster, &mut checker.report);
         let is_response = matches!(observation, AnyObservation::Replied(..));
-        for property in monitor.apply_report(is_response, &self.kernel, record) {
+        for property in checker.apply_report(is_response, &self.kernel, record) {
             self.on_violation(property);
         }
     }
@@ -343,34 +343,34 @@ impl World {
     fn on_violation(&mut self, property: usize) {
         let site = self.verdicts().get(property).and_then(|verdict| verdict.site);
         let assumption = self.broken_assumption(site.is_some_and(|it| it.is_missed_deadline));
-        let Some(monitor) = &mut self.monitor else { return };
-        monitor.client_history.cancel();
-        if let Some(site) = &mut monitor.verdicts[property].site {
+        let Some(checker) = &mut self.checker else { return };
+        checker.client_history.cancel();
+        if let Some(site) = &mut checker.verdicts[property].site {
             site.assumption = assumption;
         }
     }
 
     /// Adds the verdict that the client history is not linearizable.
     pub(crate) fn report_history_violation(&mut self, description: Text, record: &mut Record) {
-        let Some(monitor) = &mut self.monitor else { return };
-        monitor.report.violated(monitor.verdicts.len(), description);
+        let Some(checker) = &mut self.checker else { return };
+        checker.report.violated(checker.verdicts.len(), description);
         let status = PropertyStatus::Holds;
-        monitor.verdicts.push(Verdict { property: LINEARIZABILITY, status, site: None });
-        for property in monitor.apply_report(false, &self.kernel, record) {
+        checker.verdicts.push(Verdict { property: LINEARIZABILITY, status, site: None });
+        for property in checker.apply_report(false, &self.kernel, record) {
             self.on_violation(property);
         }
     }
 
     /// Records that a node halted, if property checking is enabled.
     pub(crate) fn report_halt(&mut self, node: NodeId, reason: &Text, record: &mut Record) {
-        let Some(monitor) = &mut self.monitor else { return };
+        let Some(checker) = &mut self.checker else { return };
         // The protocol's monitor has seen the step, and found that the halt proves nothing.
-        let no_errors = monitor.verdicts.iter().find(|it| it.property.id == "NoErrors");
+        let no_errors = checker.verdicts.iter().find(|it| it.property.id == "NoErrors");
         if no_errors.is_some_and(|it| it.status.not_checked_reason().is_some()) {
             return;
         }
-        monitor.report.halted(self.kernel.setup.protocol.properties(), node, reason);
-        for property in monitor.apply_report(false, &self.kernel, record) {
+        checker.report.halted(self.kernel.setup.protocol.properties(), node, reason);
+        for property in checker.apply_report(false, &self.kernel, record) {
             self.on_violation(property);
         }
     }
@@ -391,7 +391,7 @@ impl World {
     /// False if it is certain that no liveness deadline passes before `tick`.
     #[must_use]
     pub fn may_be_overdue(&self, tick: Tick) -> bool {
-        self.monitor.as_ref().is_some_and(|monitor| tick > monitor.next_check)
+        self.checker.as_ref().is_some_and(|checker| tick > checker.next_check)
     }
 
     #[cold]
@@ -410,8 +410,8 @@ impl World {
                 earliest => break earliest.map_or(Tick::MAX, |(deadline, _)| deadline),
             }
         };
-        if let Some(monitor) = &mut self.monitor {
-            monitor.next_check = next_check;
+        if let Some(checker) = &mut self.checker {
+            checker.next_check = next_check;
         }
     }
 
@@ -423,14 +423,14 @@ impl World {
         }
         let index = liveness.goal.property;
         let elapsed = self.time_limit(liveness) + 1;
-        let is_satisfied = self.history().is_some_and(|it| it.is_satisfied(index, self.cluster()));
+        let is_satisfied = self.monitor().is_some_and(|it| it.is_satisfied(index, self.cluster()));
         let is_excused = is_satisfied || self.obstruction(liveness.goal).is_some();
-        let monitor = self.monitor.as_mut().expect("liveness properties require a monitor");
+        let checker = self.checker.as_mut().expect("liveness properties require a monitor");
         if is_excused {
             // The time limit restarts rather than stops, because the monitor might not be notified
             // when the reason ends. Until the next event, it restarts each time that it expires.
             let last_expiry = idle_until - (idle_until - self.kernel.now) % elapsed;
-            for tracker in monitor.liveness.iter_mut().filter(|it| it.goal == liveness.goal) {
+            for tracker in checker.liveness.iter_mut().filter(|it| it.goal == liveness.goal) {
                 tracker.restarted_at = last_expiry;
                 tracker.restart_reason = Some(phrase!("the previous deadline was suspended"));
                 if is_satisfied {
@@ -455,7 +455,7 @@ impl World {
                 )
             },
         );
-        let verdict = &mut monitor.verdicts[index];
+        let verdict = &mut checker.verdicts[index];
         verdict.status = PropertyStatus::Violated;
         verdict.site = Some(ViolationSite {
             event: self.kernel.events,
@@ -464,14 +464,14 @@ impl World {
             is_missed_deadline: true,
             assumption: None,
         });
-        monitor.unrecorded.push((index, text));
+        checker.unrecorded.push((index, text));
         self.on_violation(index);
     }
 
     /// Adds the deadlines that were missed since the previous event to the current event.
     pub(crate) fn record_missed_deadlines(&mut self, record: &mut Record) {
-        if let Some(monitor) = self.monitor.as_mut().filter(|it| !it.unrecorded.is_empty()) {
-            let missed = std::mem::take(&mut monitor.unrecorded);
+        if let Some(checker) = self.checker.as_mut().filter(|it| !it.unrecorded.is_empty()) {
+            let missed = std::mem::take(&mut checker.unrecorded);
             record.update_current(|event| _ = event.violations.splice(..0, missed));
         }
     }
@@ -488,20 +488,20 @@ impl World {
     }
 
     fn obstruction(&self, goal: LivenessGoal) -> Option<Text> {
-        self.history()?.obstruction(goal, self)
+        self.monitor()?.obstruction(goal, self)
     }
 
     /// Returns the most urgent pending goal of the property with this index, if any.
     #[must_use]
     pub fn obligation(&self, property: usize) -> Option<LivenessObligation> {
-        let monitor = self.monitor.as_ref()?;
-        if monitor.verdicts.get(property)?.status == PropertyStatus::Violated
-            || monitor.history.is_satisfied(property, self.cluster())
+        let checker = self.checker.as_ref()?;
+        if checker.verdicts.get(property)?.status == PropertyStatus::Violated
+            || checker.monitor.is_satisfied(property, self.cluster())
         {
             return None;
         }
-        (0..monitor.liveness.len())
-            .filter(|index| monitor.liveness[*index].goal.property == property)
+        (0..checker.liveness.len())
+            .filter(|index| checker.liveness[*index].goal.property == property)
             .filter_map(|index| self.tracked_obligation(index))
             .min_by_key(|it| (it.deadline.unwrap_or(Tick::MAX), it.since))
     }
@@ -551,7 +551,7 @@ impl World {
             }
         } else if !faults.allows_progress() {
             faults.missing_condition()
-        } else if self.monitor.as_ref().is_some_and(|it| it.stable_since.is_none()) {
+        } else if self.checker.as_ref().is_some_and(|it| it.stable_since.is_none()) {
             text!("the cluster has only just regained a quorum")
         } else if let Some(client) = clients.find(|it| !faults.reaches_cluster(*it)) {
             text!("a partition separates {client} from a node that it may need")
@@ -563,15 +563,15 @@ impl World {
     /// Returns the tracker at `index` in `Monitor::liveness` and the start of its time limit. The
     /// start is `None` if the limit is not running.
     fn pending_start(&self, index: usize) -> Option<(LivenessTracker, Option<Tick>)> {
-        let monitor = self.monitor.as_ref()?;
-        let liveness = *monitor.liveness.get(index)?;
-        let verdict = &monitor.verdicts[liveness.goal.property];
+        let checker = self.checker.as_ref()?;
+        let liveness = *checker.liveness.get(index)?;
+        let verdict = &checker.verdicts[liveness.goal.property];
         let pending_start = match liveness.goal.trigger {
             _ if verdict.status == PropertyStatus::Violated => None,
             PendingTrigger::ClientRequest => self.waiting_since(),
             PendingTrigger::Explicit | PendingTrigger::PerNode => liveness.pending_since,
         };
-        let since = monitor.stable_since.zip(pending_start);
+        let since = checker.stable_since.zip(pending_start);
         Some((
             liveness,
             since.map(|(stable, pending_start)| {
@@ -587,13 +587,13 @@ impl World {
         // If there are no liveness properties, skip the stability check, which would scan all nodes
         // each time a node starts.
         let has_liveness =
-            self.monitor.as_ref().is_some_and(|monitor| !monitor.liveness.is_empty());
+            self.checker.as_ref().is_some_and(|checker| !checker.liveness.is_empty());
         let stable = has_liveness && self.is_stable();
         let since = stable.then(|| self.kernel.now.max(self.delayed_until()));
-        if let Some(monitor) = &mut self.monitor {
-            monitor.stable_since = since;
-            monitor.stability_checked_at = self.kernel.now;
-            monitor.next_check = 0;
+        if let Some(checker) = &mut self.checker {
+            checker.stable_since = since;
+            checker.stability_checked_at = self.kernel.now;
+            checker.next_check = 0;
         }
         for request in self.clients.iter_mut().filter_map(|client| client.pending.as_mut()) {
             request.liveness_start = None;
@@ -603,9 +603,9 @@ impl World {
     /// Resumes the deadlines if the cluster has become stable without any action, for example
     /// because a node has learned of a new configuration.
     pub(crate) fn recheck_stability(&mut self) {
-        if let Some(monitor) = &self.monitor
-            && monitor.stable_since.is_none()
-            && self.kernel.now - monitor.stability_checked_at >= RECHECK_INTERVAL
+        if let Some(checker) = &self.checker
+            && checker.stable_since.is_none()
+            && self.kernel.now - checker.stability_checked_at >= RECHECK_INTERVAL
             && self.nodes.len() <= RECHECKED_NODES_MAX
         {
             self.update_stable_since();
@@ -614,7 +614,7 @@ impl World {
 
     /// True if property checking is enabled and the cluster is required to respond to this client.
     pub(crate) fn expects_response(&self, client: NodeId) -> bool {
-        let stable_since = self.monitor.as_ref().and_then(|monitor| monitor.stable_since);
+        let stable_since = self.checker.as_ref().and_then(|checker| checker.stable_since);
         stable_since.is_some_and(|since| since <= self.kernel.now)
             && self.faults().reaches_cluster(client)
     }

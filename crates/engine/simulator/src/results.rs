@@ -44,7 +44,7 @@ impl World {
             {
                 Some(text!("there are no clients"))
             }
-            _ => self.history()?.unmet_precondition(property, self.cluster()),
+            _ => self.monitor()?.unmet_precondition(property, self.cluster()),
         }
     }
 

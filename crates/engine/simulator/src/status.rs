@@ -113,7 +113,7 @@ impl World {
         if nodes.is_empty() {
             return None;
         }
-        let status = |nodes| self.history()?.status(self.cluster(), nodes);
+        let status = |nodes| self.monitor()?.status(self.cluster(), nodes);
         let all = status(nodes)?;
         if nodes.iter().all(|node| self.can_join_quorum(*node)) {
             return Some(all);

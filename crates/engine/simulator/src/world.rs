@@ -16,7 +16,7 @@ use crate::effects::NodeExecutor;
 use crate::host::Host;
 use crate::kernel::Kernel;
 use crate::loops::Loop;
-use crate::monitor::{Monitor, Verdict};
+use crate::monitor::{PropertyChecker, Verdict};
 use crate::network::NetworkState;
 use crate::network::flight::{InFlightMessage, Packet};
 use crate::nodes::Nodes;
@@ -52,7 +52,7 @@ pub struct World {
     pub(crate) nodes: Nodes,
     pub(crate) network: NetworkState,
     pub(crate) clients: Vec<Client>,
-    pub(crate) monitor: Option<Monitor>,
+    pub(crate) checker: Option<PropertyChecker>,
     /// The reason why no client history of this run can have a verdict.
     pub(crate) history_exemption: Option<NoVerdict>,
     /// The faults so far that the protocol does not tolerate, oldest first.
@@ -72,7 +72,7 @@ impl World {
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         let mut world = Self::unchecked(setup);
-        world.monitor = Some(Monitor::new(setup, world.nodes.len()));
+        world.checker = Some(PropertyChecker::new(setup, world.nodes.len()));
         world.note_network();
         world
     }
@@ -101,7 +101,7 @@ impl World {
             nodes,
             network,
             clients,
-            monitor: None,
+            checker: None,
             history_exemption: NoVerdict::of_setup(setup),
             broken_assumptions: Vec::new(),
             faults_changed_at: 0,
@@ -248,32 +248,32 @@ impl World {
     /// the client history breaks a promise of linearizability, that verdict follows the others.
     #[must_use]
     pub fn verdicts(&self) -> &[Verdict] {
-        self.monitor.as_ref().map_or(&[], Monitor::verdicts)
+        self.checker.as_ref().map_or(&[], PropertyChecker::verdicts)
     }
 
     /// The time when a liveness property's goal was last reached. Returns 0 if the goal was never
     /// reached, or if properties are not checked.
     #[must_use]
     pub fn last_reached(&self, property: &str) -> Tick {
-        self.monitor.as_ref().map_or(0, |monitor| monitor.last_reached(property))
+        self.checker.as_ref().map_or(0, |checker| checker.last_reached(property))
     }
 
     /// The indexes of the liveness properties that the protocol's monitor has reported as pending
     /// ([`quorate_core::PendingTrigger::Explicit`]).
     pub fn pending_properties(&self) -> impl Iterator<Item = usize> + '_ {
-        self.monitor.iter().flat_map(Monitor::pending_properties)
+        self.checker.iter().flat_map(PropertyChecker::pending_properties)
     }
 
     /// The protocol's monitor, if properties are checked.
     #[must_use]
-    pub fn history(&self) -> Option<&Rc<dyn AnyMonitor>> {
-        self.monitor.as_ref().map(Monitor::history)
+    pub fn monitor(&self) -> Option<&Rc<dyn AnyMonitor>> {
+        self.checker.as_ref().map(PropertyChecker::monitor)
     }
 
     /// Visits the operations that a node [holds](quorate_core::Protocol::visit_holdings). Requires
     /// property checking, because only the monitor knows what a snapshot covers.
     pub fn visit_holdings(&self, node: NodeId, visit: &mut HoldingVisitor<'_>) {
-        if let Some(monitor) = self.history().filter(|_| !node.is_client()) {
+        if let Some(monitor) = self.monitor().filter(|_| !node.is_client()) {
             monitor.visit_holdings(self.cluster(), node, visit);
         }
     }
@@ -281,7 +281,7 @@ impl World {
     /// The current value of each protocol metric. Empty if properties are not checked.
     #[must_use]
     pub fn measure(&self) -> Vec<Ratio> {
-        self.monitor.as_ref().map_or_else(Vec::new, |monitor| monitor.measure(self.cluster()))
+        self.checker.as_ref().map_or_else(Vec::new, |checker| checker.measure(self.cluster()))
     }
 
     /// The approximate number of bytes that a clone copies. Node states, messages and protocol
@@ -367,7 +367,7 @@ impl World {
         }
         let handlers: u64 =
             self.processes().iter().map(|process| process.node.operation_count()).sum();
-        let properties = self.history().map_or(0, |history| history.operation_count());
+        let properties = self.monitor().map_or(0, |monitor| monitor.operation_count());
         self.events() + (handlers + properties) / OPERATIONS_PER_EVENT
     }
 

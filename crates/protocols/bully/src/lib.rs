@@ -16,6 +16,6 @@ pub mod presentation;
 mod settings;
 mod status;
 
-pub use checks::properties::History;
+pub use checks::properties::Monitor;
 pub use message::Message;
 pub use node::{Bully, Status, Timer};

@@ -6,7 +6,7 @@ use quorate_core::{
     Protocol, SharedVec, StableHash, Status as Running, Tick, Unhashed, phrase,
 };
 
-use crate::checks::properties::{self, History};
+use crate::checks::properties::{self, Monitor};
 use crate::message::Message;
 use crate::presentation::rules;
 use crate::settings::{Settings, Variant};
@@ -85,7 +85,7 @@ impl Protocol for Bully {
     type Message = Message;
     type Timer = Timer;
     type Durable = ();
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

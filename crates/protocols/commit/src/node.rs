@@ -7,7 +7,7 @@ use quorate_core::{
     SortedMap, StableHash, Status, Subject, Tick, phrase,
 };
 
-use crate::checks::properties::{self, History};
+use crate::checks::properties::{self, Monitor};
 use crate::message::{Body, Message};
 use crate::meta;
 use crate::presentation::rules;
@@ -58,7 +58,7 @@ impl<V: Variant> Protocol for Site<V> {
     type Message = Message<V::Message>;
     type Timer = Timer;
     type Durable = Disk<V::Record>;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = V::META;
     const PROPERTIES: &'static [Property] = V::PROPERTIES;

@@ -22,7 +22,7 @@ mod settings;
 mod state;
 mod status;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{Message, RequestHeader, SharedRow, Update};
 pub use node::{Nwr, Timer};
 pub use state::disk::Disk;

@@ -7,7 +7,7 @@ use quorate_core::{
     Property, Protocol, SortedMap, StableHash, Tick, phrase,
 };
 
-use crate::checks::history::History;
+use crate::checks::monitor::Monitor;
 use crate::checks::{liveness, properties};
 use crate::coordinator::{Request, Response};
 use crate::extensions::{anti_entropy, handoff};
@@ -42,7 +42,7 @@ impl Protocol for Nwr {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

@@ -234,7 +234,7 @@ fn add_reads_first_and_cas_is_rejected() {
 
 fn calculator(run: &Run) -> Calculator {
     let (setup, history) =
-        (run.world().setup(), run.world().history().expect("the run should have a history"));
+        (run.world().setup(), run.world().monitor().expect("the run should have a monitor"));
     history
         .calculator(&setup.parameters, setup.nodes.into())
         .expect("the protocol should have a calculator")

@@ -2,11 +2,11 @@
 
 use quorate_core::{Cluster, Holding, HoldingVisitor, NodeId};
 
-use crate::checks::history::History;
+use crate::checks::monitor::Monitor;
 use crate::state::{Entry, EntryId, Payload, Raft};
 
 pub(crate) fn visit(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, Raft>,
     node: NodeId,
     visit: &mut HoldingVisitor<'_>,
@@ -22,7 +22,7 @@ pub(crate) fn visit(
     };
     // A snapshot keeps only the effect of its entries. The ID of the last one identifies all that
     // precede it (§5.3), so follow them back through the entries that the monitor has observed.
-    while let Some(observed) = history.find_observed_entry(id) {
+    while let Some(observed) = monitor.find_observed_entry(id) {
         visit_entry(id.index, &observed.entry);
         id = EntryId { term: observed.previous_term, index: id.index - 1 };
     }

@@ -61,7 +61,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{AppendRequest, Message, VoteReply, VoteRequest};
 pub use state::configuration::Configuration;
 pub use state::extensions::{BacktrackingHint, IndexedRead, Snapshot, SnapshotChunk};

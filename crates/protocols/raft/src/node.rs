@@ -7,7 +7,7 @@ use quorate_core::{
     Parameters, Phrase, Property, Protocol, Tick, phrase,
 };
 
-use crate::checks::history::{History, initial_configuration};
+use crate::checks::monitor::{Monitor, initial_configuration};
 use crate::checks::{properties, timing};
 use crate::election::reset_election_timer;
 use crate::message::Message;
@@ -20,7 +20,7 @@ impl Protocol for Raft {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -124,21 +124,21 @@ impl Protocol for Raft {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        crate::status::status(history, cluster, nodes.iter().copied().collect())
+        crate::status::status(monitor, cluster, nodes.iter().copied().collect())
             .map(ProtocolStatus::Log)
     }
 
     fn visit_holdings(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         node: NodeId,
         visit: &mut HoldingVisitor<'_>,
     ) {
-        crate::holdings::visit(history, cluster, node, visit);
+        crate::holdings::visit(monitor, cluster, node, visit);
     }
 
     fn on_admin_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Self>) {

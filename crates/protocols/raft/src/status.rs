@@ -3,12 +3,12 @@
 use quorate_core::status::{Ability, Counted, LogStatus, QuorumCount, Shortfall};
 use quorate_core::{Cluster, NodeId, NodeSet, majority, phrase, text};
 
-use crate::{Configuration, Disk, History, Raft};
+use crate::{Configuration, Disk, Monitor, Raft};
 
 type Server<'a> = (NodeId, &'a Raft, &'a Disk);
 
 pub(crate) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, Raft>,
     nodes: NodeSet,
 ) -> Option<LogStatus> {
@@ -24,8 +24,8 @@ pub(crate) fn status(
     let (newest, ..) = leader.or(servers.iter().max_by_key(|it| it.2.last_id()))?;
 
     // A server that lacks committed entries may not know the current voters.
-    let pending = history.pending_configuration(*newest, cluster);
-    let configuration = pending.unwrap_or_else(|| history.committed_configuration(cluster));
+    let pending = monitor.pending_configuration(*newest, cluster);
+    let configuration = pending.unwrap_or_else(|| monitor.committed_configuration(cluster));
     let quorum = count(configuration, nodes);
     let can_elect = servers.iter().any(|candidate| can_win(*candidate, &servers));
     let elect = match (can_elect, quorum.ability()) {
@@ -45,7 +45,7 @@ pub(crate) fn status(
             ability => ability,
         },
     };
-    let mut records = history.servers.iter();
+    let mut records = monitor.servers.iter();
     Some(LogStatus {
         leader: leader
             .map(|(node, _, disk)| (*node, text!("term {term}", term = disk.current_term))),

@@ -48,7 +48,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{CommitToken, Content, MemberEntry, Message, RegularMessage, RingId, Token};
 pub use state::ring::Ring;
 pub use state::visits::TokenVisit;

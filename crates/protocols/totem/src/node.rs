@@ -6,7 +6,7 @@ use quorate_core::{
     Parameters, Phrase, Property, Protocol, Tick, phrase,
 };
 
-use crate::checks::history::History;
+use crate::checks::monitor::Monitor;
 use crate::checks::properties;
 use crate::message::{Message, RING_STEP};
 use crate::meta;
@@ -17,7 +17,7 @@ impl Protocol for Totem {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -65,11 +65,11 @@ impl Protocol for Totem {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        Some(ProtocolStatus::Ring(crate::status::status(history, cluster, nodes)))
+        Some(ProtocolStatus::Ring(crate::status::status(monitor, cluster, nodes)))
     }
 
     fn visit_holdings(

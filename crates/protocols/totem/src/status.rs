@@ -3,10 +3,10 @@
 use quorate_core::status::RingStatus;
 use quorate_core::{Cluster, NodeId, NodeSet};
 
-use crate::{History, Phase, Totem};
+use crate::{Monitor, Phase, Totem};
 
 pub(crate) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, Totem>,
     nodes: &[NodeId],
 ) -> RingStatus {
@@ -31,15 +31,15 @@ pub(crate) fn status(
         status.rings += 1;
         status.waiting = status.waiting.saturating_sub(ring.members.len());
         status.undelivered += sent.saturating_sub(delivered) as usize;
-        status.has_diverged |= have_diverged(history, ring.members, ring.id.code());
+        status.has_diverged |= have_diverged(monitor, ring.members, ring.id.code());
     }
     status
 }
 
 /// True if only some of a ring's members have delivered a message of another ring. Totem does not
 /// transfer such messages when rings merge.
-fn have_diverged(history: &History, members: NodeSet, ring: u64) -> bool {
-    let earlier = history.configurations.iter().filter(|(id, _)| *id != ring);
+fn have_diverged(monitor: &Monitor, members: NodeSet, ring: u64) -> bool {
+    let earlier = monitor.configurations.iter().filter(|(id, _)| *id != ring);
     let mut messages = earlier.flat_map(|(_, it)| it.messages.iter().flatten());
     messages.any(|message| {
         let lacking = members.difference(message.delivered_by);

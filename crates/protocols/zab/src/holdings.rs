@@ -2,11 +2,11 @@
 
 use quorate_core::{Cluster, Holding, HoldingVisitor, NodeId};
 
-use crate::checks::history::History;
+use crate::checks::monitor::Monitor;
 use crate::state::Zab;
 
 pub(crate) fn visit(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, Zab>,
     node: NodeId,
     visit: &mut HoldingVisitor<'_>,
@@ -14,7 +14,7 @@ pub(crate) fn visit(
     let Some(disk) = cluster.durable(node) else { return };
     let snapshot = &disk.log.snapshot;
     // A snapshot keeps only the effect of its transactions, but the monitor has the committed log.
-    for transaction in history.committed.iter().take(snapshot.slot as usize) {
+    for transaction in monitor.committed.iter().take(snapshot.slot as usize) {
         visit(transaction.command.operation, Holding::Committed);
     }
     let applied_slot = cluster.volatile(node).map_or(snapshot.slot, |server| server.applied_slot);

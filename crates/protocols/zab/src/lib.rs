@@ -52,7 +52,7 @@ mod synchronization;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{Message, Notification, Repair, ServerState, Synchronization, Vote};
 pub use state::initial::initial_disk;
 pub use state::log::{Log, Snapshot};

@@ -7,7 +7,7 @@ use quorate_core::{
     Phrase, Property, Protocol, SortedMap, Tick, phrase,
 };
 
-use crate::checks::history::History;
+use crate::checks::monitor::Monitor;
 use crate::checks::properties;
 use crate::failure_detection::reset_leader_timeout;
 use crate::message::{Message, Vote};
@@ -23,7 +23,7 @@ impl Protocol for Zab {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -135,12 +135,12 @@ impl Protocol for Zab {
     }
 
     fn visit_holdings(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         node: NodeId,
         visit: &mut HoldingVisitor<'_>,
     ) {
-        crate::holdings::visit(history, cluster, node, visit);
+        crate::holdings::visit(monitor, cluster, node, visit);
     }
 
     /// Returns true if a round trip fits within both the peer timeout and `finalizeWait`.

@@ -184,7 +184,7 @@ impl Execution {
         let node = location.filter(|node| is_safety && !node.is_client());
         let mut violation =
             self.violation_of(verdict.property.id, self.describe(verdict), time, node);
-        if world.history().is_some_and(|monitor| monitor.has_checker_error(index)) {
+        if world.monitor().is_some_and(|monitor| monitor.has_checker_error(index)) {
             violation.kind = FailureKind::CheckerError;
         }
         Some(violation)

@@ -311,7 +311,7 @@ impl Clause {
                 tables.any(|table| table.deciding_index.is_some()).then(|| vec![location])
             }
             Self::InformedCount(count) => {
-                let informed = world.history()?.propagation()?.arrivals().len();
+                let informed = world.monitor()?.propagation()?.arrivals().len();
                 (informed >= *count).then(Vec::new)
             }
             Self::ResponseCount(client, count) => {

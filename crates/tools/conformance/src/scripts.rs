@@ -149,7 +149,7 @@ pub fn compartment_counts_match_node_states(protocol: &'static dyn AnyProtocol) 
                 "{name}"
             );
             let world = run.world();
-            let Some(propagation) = world.history().and_then(|history| history.propagation())
+            let Some(propagation) = world.monitor().and_then(|monitor| monitor.propagation())
             else {
                 break;
             };

@@ -134,9 +134,9 @@ impl PropertyChecker {
         &mut self,
         config: &SearchConfig,
         outcome: &TransitionOutcome,
-        history: &mut MonitorState,
+        monitor_state: &mut MonitorState,
     ) -> CheckResults {
-        let monitor = make_mut(&mut history.monitor, AnyMonitor::fork);
+        let monitor = make_mut(&mut monitor_state.monitor, AnyMonitor::fork);
         let node = outcome.node;
         let mut findings = CheckResults::default();
         for event in &outcome.observed {
@@ -151,7 +151,7 @@ impl PropertyChecker {
                 self.report.halted(config.protocol.properties(), node, reason);
             }
             if !self.report.is_empty() {
-                self.drain_report(config, event, &mut history.pending, &mut findings);
+                self.drain_report(config, event, &mut monitor_state.pending, &mut findings);
             }
             // Converting the event again is cheaper than keeping a copy for this rare case.
             if self.awaits_success

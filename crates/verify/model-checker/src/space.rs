@@ -46,7 +46,7 @@ pub(crate) struct InitialCluster {
     pub(crate) client_states: Vec<ClientState>,
     /// The node pairs that have an open stream.
     pub(crate) streams: Vec<(u16, u16)>,
-    pub(crate) history: Option<MonitorState>,
+    pub(crate) monitor_state: Option<MonitorState>,
     /// True if the nodes must be booted in order before the search starts.
     pub(crate) needs_boot: bool,
 }
@@ -120,7 +120,7 @@ impl StateSpace {
             messages: Vec::new(),
             client_states: Vec::new(),
             streams: Vec::new(),
-            history: Some(MonitorState { monitor: protocol.history(), pending: 0 }),
+            monitor_state: Some(MonitorState { monitor: protocol.monitor(), pending: 0 }),
             needs_boot: true,
         };
         Self { config, cluster, initial_statuses: Vec::new(), origin: None }
@@ -130,7 +130,7 @@ impl StateSpace {
     #[must_use]
     pub fn without_properties(mut self) -> Self {
         self.config.checks_properties = false;
-        self.cluster.history = None;
+        self.cluster.monitor_state = None;
         self
     }
 
@@ -230,7 +230,7 @@ impl StateSpace {
         let nodes = world.processes().len() as u16;
         let is_fifo = setup.network.is_ordered();
         let observes_ignored_inputs =
-            world.history().is_some_and(|it| it.observes_ignored_inputs());
+            world.monitor().is_some_and(|it| it.observes_ignored_inputs());
         let config = SearchConfig {
             protocol: setup.protocol,
             nodes,
@@ -240,7 +240,7 @@ impl StateSpace {
             network: if is_fifo { Network::Queues } else { Network::Bag },
             is_simulated: true,
             memory_probe: None,
-            checks_properties: world.history().is_some(),
+            checks_properties: world.monitor().is_some(),
             has_exact_fingerprints: true,
             cache_bytes: cache_bytes(setup.protocol),
             slow_disks: setup.disk.1 > 0,
@@ -256,7 +256,7 @@ impl StateSpace {
             cuts_hold_messages: setup.network.transport == Transport::Tcp,
             is_fire_and_forget: setup.protocol.meta().service == Service::FireAndForget,
             requests: requests_of(setup),
-            tracks_success: world.history().is_some(),
+            tracks_success: world.monitor().is_some(),
             admin_commands: admin_commands(setup.protocol.meta(), nodes),
             cut_links: world.cut_links().collect(),
             follows_redirects: false,
@@ -271,8 +271,8 @@ impl StateSpace {
             messages: messages_of(world, &config),
             client_states: client_states_of(world),
             streams: streams_of(world, &config),
-            history: world.history().map(|history| MonitorState {
-                monitor: history.clone(),
+            monitor_state: world.monitor().map(|monitor| MonitorState {
+                monitor: monitor.clone(),
                 pending: world
                     .pending_properties()
                     .fold(0, |mask, index| mask | property_bit(index)),

@@ -77,9 +77,9 @@ impl TransitionSystem {
         let mut state = State::new(cache, node_states);
         state.streams.clone_from(&cluster.streams);
         state.client_states.clone_from(&cluster.client_states);
-        state.monitor_state.clone_from(&cluster.history);
-        if let Some(history) = &mut state.monitor_state {
-            history.pending &= self.checker.tracked_obligations;
+        state.monitor_state.clone_from(&cluster.monitor_state);
+        if let Some(monitor_state) = &mut state.monitor_state {
+            monitor_state.pending &= self.checker.tracked_obligations;
         }
         for message in &cluster.messages {
             let number = cache.intern_message(message.clone());
@@ -129,9 +129,13 @@ impl TransitionSystem {
         next.copy_from(from);
         apply(&self.config, &self.limits, &mut self.cache, candidate, next);
         match (&mut next.monitor_state, candidate.outcome) {
-            (Some(history), Some(outcome)) => {
+            (Some(monitor_state), Some(outcome)) => {
                 self.checker.load_state(&self.cache, &from.node_states);
-                self.checker.observe(&self.config, &self.cache.outcomes[outcome as usize], history)
+                self.checker.observe(
+                    &self.config,
+                    &self.cache.outcomes[outcome as usize],
+                    monitor_state,
+                )
             }
             _ => CheckResults::default(),
         }

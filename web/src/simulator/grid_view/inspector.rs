@@ -56,7 +56,7 @@ pub(crate) fn GridSummary() -> Html {
 /// node.
 pub(crate) fn propagation_details(sim: &SimulatorContext, node: NodeId) -> Html {
     let trace = sim.session.read(|session| {
-        Some(PropagationTrace::new(session.world().history()?.propagation()?, node))
+        Some(PropagationTrace::new(session.world().monitor()?.propagation()?, node))
     });
     let Some(trace) = trace else { return Html::default() };
     let recipients = trace.sends.iter().map(|(send, is_first_delivery)| {

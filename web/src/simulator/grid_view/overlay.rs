@@ -71,7 +71,7 @@ fn predicted_extent(sim: &SimulatorContext, canvas: &GridCanvas, residue: f64) -
 fn propagation_path(sim: &SimulatorContext, canvas: &GridCanvas, node: NodeId) -> Option<Shape> {
     let origin = canvas.diagram.place(node)?;
     let trace = sim.session.read(|session| {
-        Some(PropagationTrace::new(session.world().history()?.propagation()?, node))
+        Some(PropagationTrace::new(session.world().monitor()?.propagation()?, node))
     });
     let trace = trace.unwrap_or_default();
     let position_of = |node: NodeId| canvas.diagram.place(node);

@@ -12,7 +12,7 @@ use crate::simulator::context::{SimulatorContext, use_simulator};
 
 fn calculate(session: &Session) -> Option<Calculator> {
     let setup = session.world().setup();
-    session.world().history()?.calculator(&setup.parameters, setup.nodes.into())
+    session.world().monitor()?.calculator(&setup.parameters, setup.nodes.into())
 }
 
 /// Shows the calculator's inputs and result tables.

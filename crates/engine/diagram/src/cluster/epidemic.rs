@@ -20,7 +20,7 @@ static ROLES: [Role; Compartment::ALL.len()] = [
 
 /// A lesson names the protocol's own roles, so it keeps them.
 fn propagation<'a>(world: &'a World, options: &ClusterOptions) -> Option<&'a dyn Propagation> {
-    world.history()?.propagation().filter(|it| options.shows_facts && !it.arrivals().is_empty())
+    world.monitor()?.propagation().filter(|it| options.shows_facts && !it.arrivals().is_empty())
 }
 
 pub(super) fn compartment(

@@ -48,7 +48,7 @@ pub fn count_cells(world: &World) -> Option<[usize; GridCell::ALL.len()]> {
     let [susceptible, infective, removed] = compartments(world)?;
     let mut running = [susceptible, infective, removed];
     let mut down = 0;
-    let propagation = world.history()?.propagation()?;
+    let propagation = world.monitor()?.propagation()?;
     for (node, process) in world.processes().iter().enumerate() {
         if process.status != Status::Up {
             let compartment = propagation.compartment(NodeId::new(node as u16)) as usize;
@@ -138,7 +138,7 @@ impl GridDiagram {
     /// replaced since the last call, you can pass the nodes that changed as `touched`, and only
     /// those nodes are updated.
     pub fn update(&mut self, world: &World, touched: Option<&[NodeId]>) {
-        let propagation = world.history().and_then(|history| history.propagation());
+        let propagation = world.monitor().and_then(|monitor| monitor.propagation());
         let arrivals = propagation.map_or(0, |propagation| propagation.arrivals().len());
         let is_incremental = touched.is_some() && arrivals >= self.arrivals;
         if !is_incremental {

@@ -78,7 +78,7 @@ impl SpreadCurves {
             .iter()
             .filter_map(|sample| Some((sample.tick, fractions(&sample.metrics, epidemic?)?)))
             .collect();
-        let propagation = world.history().and_then(|history| history.propagation());
+        let propagation = world.monitor().and_then(|monitor| monitor.propagation());
         let first_arrival =
             propagation.and_then(|propagation| propagation.arrivals().get(0)).map(|first| first.at);
         let is_fault_free = setup.network.loss == Ratio::ZERO

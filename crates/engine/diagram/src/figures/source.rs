@@ -41,7 +41,7 @@ pub(super) fn read<T>(
         record,
         steps: record.steps(),
         in_flight,
-        propagation: world.history().and_then(|it| it.propagation()),
+        propagation: world.monitor().and_then(|it| it.propagation()),
         status: &|| world.status(&world.running_nodes()),
         clock: &|node| world.hosts()[node.index()].clock().read(time.now()),
         timer: &|node, code| {

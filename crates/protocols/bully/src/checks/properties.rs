@@ -65,7 +65,7 @@ fn election_time_limit(parameters: &Parameters, nodes: usize) -> Tick {
 
 /// The monitor: the state that the property checks accumulate during a run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// The peers that each node presumed down at the end of its latest step.
     presumed_down: SortedMap<NodeId, NodeSet>,
     /// For each node, the peers that have stayed up since the node last sent them a request.
@@ -101,7 +101,7 @@ fn all_follow(coordinator: NodeId, cluster: &BullyCluster<'_>) -> bool {
     cluster.volatile(coordinator).is_some() && live_nodes(cluster).all(follows)
 }
 
-impl quorate_core::PropertyMonitor<Bully> for History {
+impl quorate_core::PropertyMonitor<Bully> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Bully>,
@@ -159,7 +159,7 @@ impl quorate_core::PropertyMonitor<Bully> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn record_request(&mut self, from: NodeId, to: NodeId, cluster: &BullyCluster<'_>) {
         if Settings::of(cluster.parameters).variant == Variant::Paper
             && cluster.volatile(to).is_some()

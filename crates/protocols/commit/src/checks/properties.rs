@@ -67,7 +67,7 @@ fn termination_bound(parameters: &Parameters, nodes: usize) -> Tick {
 
 /// The votes and decisions of all transactions.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     transactions: SharedVec<TransactionHistory>,
     /// The oldest transaction that is still open at a running site.
     oldest_open_transaction: Option<TransactionId>,
@@ -84,7 +84,7 @@ struct TransactionHistory {
     messages: Unhashed<u64>,
 }
 
-impl<V: Variant> quorate_core::PropertyMonitor<Site<V>> for History {
+impl<V: Variant> quorate_core::PropertyMonitor<Site<V>> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Site<V>>,
@@ -161,7 +161,7 @@ impl<V: Variant> quorate_core::PropertyMonitor<Site<V>> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// Checks that the coordinator still has a record of every transaction that it has decided.
     /// Otherwise, it would reuse the number, and contradict its response to the client.
     fn forgotten_decision<V: Variant>(&self, sites: &Sites<'_, V>) -> Option<Text> {
@@ -363,7 +363,7 @@ fn oldest_open_transaction<V: Variant>(sites: &Sites<'_, V>) -> Option<Transacti
     running.filter_map(|site| sites.durable(site)?.open_transaction).min()
 }
 
-impl History {
+impl Monitor {
     /// A site's persisted state. If a faulty disk still holds the lock of a transaction that the
     /// site has decided, its in-memory state counts instead, or that lock would suspend the check.
     fn effective_disk<'a, V: Variant>(

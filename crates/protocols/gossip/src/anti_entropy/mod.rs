@@ -6,7 +6,7 @@
 //!
 //! [`store`](crate::store) and [`state`] define the durable state, [`node`] is the state machine,
 //! and [`exchange`] and [`tree`] implement reconciliation. [`checks::properties`] defines the
-//! properties, and [`checks::history`] checks them.
+//! properties, and [`checks::monitor`] checks them.
 
 mod bugs;
 pub mod checks;
@@ -23,7 +23,7 @@ mod tests;
 pub mod tree;
 
 pub use crate::update::Timestamp;
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::Message;
 pub use node::{AntiEntropy, HotRumor, Timer};
 pub use state::{Certificate, Content, Disk, Item, checksum};

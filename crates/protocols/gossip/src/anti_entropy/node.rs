@@ -7,7 +7,7 @@ use quorate_core::{
     phrase,
 };
 
-use super::checks::history::History;
+use super::checks::monitor::Monitor;
 use super::checks::properties;
 use super::exchange::{Session, TreeDiff};
 use super::presentation::rules;
@@ -67,7 +67,7 @@ impl Protocol for AntiEntropy {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -148,11 +148,11 @@ impl Protocol for AntiEntropy {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        Some(ProtocolStatus::Dissemination(super::status::status(history, cluster, nodes)))
+        Some(ProtocolStatus::Dissemination(super::status::status(monitor, cluster, nodes)))
     }
 
     fn visit_holdings(

@@ -22,7 +22,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::properties::History;
+pub use checks::properties::Monitor;
 pub use member::{Counter, Detector, Member, Vote};
 pub use message::Message;
 pub use node::{Heartbeats, Timer};

@@ -9,7 +9,7 @@ use quorate_core::{
 
 use super::accrual::Window;
 use super::bugs;
-use super::checks::properties::{self, History};
+use super::checks::properties::{self, Monitor};
 use super::meta::{self, notice};
 use super::presentation::rules;
 use super::settings::Settings;
@@ -65,7 +65,7 @@ impl Protocol for Heartbeats {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

@@ -6,7 +6,7 @@ use quorate_core::{
     Property, Protocol, StableHash, Tick, phrase,
 };
 
-use super::checks::properties::{self, History};
+use super::checks::properties::{self, Monitor};
 use super::presentation::rules;
 use super::settings::Settings;
 use super::{Disk, Message, Timestamp, Update, bugs, meta};
@@ -32,7 +32,7 @@ impl Protocol for DirectMail {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

@@ -21,7 +21,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::properties::History;
+pub use checks::properties::Monitor;
 pub use message::{Message, Update};
 pub use node::{Contact, CycleFeedback, HotRumor, RumorMongering, Timer};
 pub use state::{Disk, StoredRumor};

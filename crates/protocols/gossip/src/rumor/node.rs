@@ -6,7 +6,7 @@ use quorate_core::{
     Operation, OperationResult, Outcome, Phrase, Property, Protocol, RequestId, StableHash, phrase,
 };
 
-use super::checks::properties::{self, History};
+use super::checks::properties::{self, Monitor};
 use super::presentation::rules;
 use super::settings::{FeedbackMode, Settings, StopRule};
 use super::state::{Disk, StoredRumor};
@@ -88,7 +88,7 @@ impl Protocol for RumorMongering {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -159,11 +159,11 @@ impl Protocol for RumorMongering {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        Some(ProtocolStatus::Dissemination(super::status::status(history, cluster, nodes)))
+        Some(ProtocolStatus::Dissemination(super::status::status(monitor, cluster, nodes)))
     }
 
     fn visit_holdings(

@@ -4,16 +4,16 @@ use quorate_core::status::DisseminationStatus;
 use quorate_core::{Cluster, NodeId};
 
 use super::message::kind;
-use super::{History, RumorMongering};
+use super::{Monitor, RumorMongering};
 use crate::status::dissemination;
 
 pub(super) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, RumorMongering>,
     sites: &[NodeId],
 ) -> DisseminationStatus {
     let disks: Vec<_> = sites.iter().filter_map(|site| cluster.durable(*site)).collect();
-    let latest = history.latest_rumor();
+    let latest = monitor.latest_rumor();
     let latest = disks.iter().find_map(|disk| Some(disk.find(latest?)?.update));
     let status = dissemination(&disks, latest.map(|it| (it.key, it.version())), |&disk| {
         disk.store().values().map(|update| (update.key, update.version(), update.operation()))

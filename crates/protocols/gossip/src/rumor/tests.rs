@@ -29,7 +29,7 @@ struct SyncCluster {
     /// The cycle in which each site first received a rumor from a peer.
     arrivals: Vec<u64>,
     reply_count: u64,
-    history: Option<Rc<dyn quorate_core::AnyMonitor>>,
+    monitor: Option<Rc<dyn quorate_core::AnyMonitor>>,
     violated: Vec<&'static str>,
     reached: Vec<&'static str>,
 }
@@ -68,7 +68,7 @@ impl SyncCluster {
             updates_sent: 0,
             arrivals: Vec::new(),
             reply_count: 0,
-            history: None,
+            monitor: None,
             violated: Vec::new(),
             reached: Vec::new(),
         };
@@ -79,7 +79,7 @@ impl SyncCluster {
     }
 
     fn with_monitor(mut self) -> Self {
-        self.history = Some(entry::<RumorMongering>().history());
+        self.monitor = Some(entry::<RumorMongering>().monitor());
         self
     }
 
@@ -184,7 +184,7 @@ impl SyncCluster {
             self.arrivals.push(self.clock / Settings::of(&self.parameters).period);
         }
         self.observe(AnyObservation::Stepped(me));
-        if wrote_disk && self.history.is_some() {
+        if wrote_disk && self.monitor.is_some() {
             self.processes[index].image = self.processes[index].node.image();
         }
         for effect in effects {
@@ -214,11 +214,11 @@ impl SyncCluster {
     }
 
     fn observe(&mut self, observation: AnyObservation<'_>) {
-        let Some(history) = self.history.as_mut().and_then(Rc::get_mut) else { return };
+        let Some(monitor) = self.monitor.as_mut().and_then(Rc::get_mut) else { return };
         let mut report = PropertyReport::default();
         let (processes, parameters, bugs) = (&self.processes, &self.parameters, self.bugs);
         let cluster = AnyCluster { processes, parameters, bugs, now: self.clock };
-        history.observe(observation, cluster, &mut report);
+        monitor.observe(observation, cluster, &mut report);
         for (index, finding) in report.drain() {
             let id = RumorMongering::PROPERTIES[index].id;
             match finding {

@@ -6,7 +6,7 @@
 //!
 //! [`node`] is the state machine, [`delta`] selects what to send, [`replica`] applies deltas, and
 //! [`rate`] implements flow control. [`checks::properties`] defines the properties, and
-//! [`checks::history`] checks them.
+//! [`checks::monitor`] checks them.
 
 mod bugs;
 pub mod checks;
@@ -23,7 +23,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use delta::{Delta, Digest};
 pub use message::{ExchangeId, Message};
 pub use node::{Scuttlebutt, Timer};

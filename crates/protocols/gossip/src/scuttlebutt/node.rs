@@ -7,7 +7,7 @@ use quorate_core::{
     SharedVec, SortedMap, StableHash, Tick, Unhashed, phrase,
 };
 
-use super::checks::history::{self, History};
+use super::checks::monitor::{self, Monitor};
 use super::checks::properties;
 use super::delta::{DeltaLimits, reconcile};
 use super::presentation::rules;
@@ -63,7 +63,7 @@ impl Protocol for Scuttlebutt {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -157,11 +157,11 @@ impl Protocol for Scuttlebutt {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        Some(ProtocolStatus::Dissemination(super::status::status(history, cluster, nodes)))
+        Some(ProtocolStatus::Dissemination(super::status::status(monitor, cluster, nodes)))
     }
 
     fn visit_holdings(
@@ -188,7 +188,7 @@ impl Protocol for Scuttlebutt {
     /// Convergence requires that all active participants are connected and that at least one of
     /// them is a seed.
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
-        let is_active = |node: &NodeId| history::is_active(*node, cluster);
+        let is_active = |node: &NodeId| monitor::is_active(*node, cluster);
         let active_count = cluster.nodes().filter(is_active).count();
         let connected_count = connected.iter().filter(|node| is_active(node)).count();
         let settings = Settings::of(cluster.parameters);

@@ -5,17 +5,17 @@ use quorate_core::{Cluster, NodeId};
 
 use super::checks::latest_write::WriteId;
 use super::settings::Settings;
-use super::{History, Scuttlebutt};
+use super::{Monitor, Scuttlebutt};
 use crate::status::dissemination;
 
 pub(super) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, Scuttlebutt>,
     nodes: &[NodeId],
 ) -> DisseminationStatus {
     let participants = nodes.iter().filter_map(|node| cluster.volatile(*node));
     let members: Vec<&Scuttlebutt> = participants.filter(|it| !it.has_left()).collect();
-    let status = compare(&members, history.latest_write.id());
+    let status = compare(&members, monitor.latest_write.id());
     // A participant gossips only with the seeds and with the peers that it knows.
     let contacts = |one: &Scuttlebutt, peer: NodeId| {
         let mut seeds = Settings::of(cluster.parameters_of(one.me)).seeds(cluster.len());

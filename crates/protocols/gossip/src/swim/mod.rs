@@ -24,7 +24,7 @@ pub mod suspicion;
 #[cfg(test)]
 mod tests;
 
-pub use checks::properties::History;
+pub use checks::properties::Monitor;
 pub use member::{Incarnation, MemberStatus, Members, State, StatusMap, Update};
 pub use message::{Body, Message};
 pub use node::{Swim, Timer};

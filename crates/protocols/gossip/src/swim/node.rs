@@ -7,7 +7,7 @@ use quorate_core::{
 };
 
 use super::bugs;
-use super::checks::properties::{self, History};
+use super::checks::properties::{self, Monitor};
 use super::meta::{self, admin_command, notice};
 use super::presentation::rules;
 use super::probe::{IndirectProbe, Probe};
@@ -78,7 +78,7 @@ impl Protocol for Swim {
     type Message = Message;
     type Timer = Timer;
     type Durable = ();
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

@@ -48,7 +48,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use layout::RoleLayout;
 pub use message::{Message, Proposal};
 pub use node::{BasicPaxos, Timer};

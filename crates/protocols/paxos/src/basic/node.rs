@@ -8,7 +8,7 @@ use quorate_core::{
     phrase,
 };
 
-use super::checks::history::History;
+use super::checks::monitor::Monitor;
 use super::checks::properties;
 use super::layout::RoleLayout;
 use super::learner::Learner;
@@ -47,7 +47,7 @@ impl Protocol for BasicPaxos {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -136,12 +136,12 @@ impl Protocol for BasicPaxos {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
         Some(ProtocolStatus::Decision(super::status::status(
-            history,
+            monitor,
             cluster,
             nodes.iter().copied().collect(),
         )))

@@ -5,10 +5,10 @@ use quorate_core::{Cluster, NodeId, NodeSet};
 
 use super::message::short_label;
 use super::proposer::Phase;
-use super::{BasicPaxos, History, ProposalId, RoleLayout};
+use super::{BasicPaxos, Monitor, ProposalId, RoleLayout};
 
 pub(super) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, BasicPaxos>,
     nodes: NodeSet,
 ) -> DecisionStatus {
@@ -23,10 +23,10 @@ pub(super) fn status(
     };
     let lowest = ProposalId { round: 0, node: NodeId::new(0) };
     DecisionStatus {
-        chosen: history.decided_values.first().map(|it| short_label(&it.value.operation)),
+        chosen: monitor.decided_values.first().map(|it| short_label(&it.value.operation)),
         learners: states().filter(|it| it.learner.learned().is_some()).map(|it| it.me).collect(),
         decide: quorum.ability().and(propose),
-        has_votes: history.votes.proposals_from(lowest).next().is_some(),
+        has_votes: monitor.votes.proposals_from(lowest).next().is_some(),
         is_proposing: states().any(|it| *it.proposer.phase() != Phase::Idle),
         has_open_round: false,
     }

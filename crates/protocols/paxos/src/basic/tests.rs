@@ -377,15 +377,15 @@ fn detects_vote_for_unrequested_value() {
 #[test]
 fn detects_report_of_vote_never_cast() {
     let harness = cluster(3);
-    let mut history = entry::<BasicPaxos>().history();
+    let mut monitor = entry::<BasicPaxos>().monitor();
     let message = AnyMessage::new(promise(2, B, Some(proposal(1, B, 5))));
     let mut report = PropertyReport::default();
-    if let Some(history) = Rc::get_mut(&mut history) {
+    if let Some(monitor) = Rc::get_mut(&mut monitor) {
         let observation = AnyObservation::Sent(A, B, &message);
         let (processes, parameters, bugs) =
             (harness.processes(), &harness.parameters, harness.bugs);
         let cluster = AnyCluster { processes, parameters, bugs, now: 0 };
-        history.observe(observation, cluster, &mut report);
+        monitor.observe(observation, cluster, &mut report);
     }
     let violated = report.drain().map(|(position, _)| BasicPaxos::PROPERTIES[position].id);
     assert_eq!(violated.collect::<Vec<_>>(), ["Durability", "PaxosInv"]);

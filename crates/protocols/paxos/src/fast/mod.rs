@@ -31,7 +31,7 @@ mod tally;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{Message, Proposal};
 pub use node::{FastPaxos, Timer};
 pub use pick::ValueSelection;

@@ -8,7 +8,7 @@ use quorate_core::{
 };
 
 use super::acceptor::{Acceptor, OpenRound};
-use super::checks::history::History;
+use super::checks::monitor::Monitor;
 use super::checks::properties;
 use super::coordinator::{self, Coordinator};
 use super::learner::Learner;
@@ -55,7 +55,7 @@ impl Protocol for FastPaxos {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -142,12 +142,12 @@ impl Protocol for FastPaxos {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
         Some(ProtocolStatus::Decision(super::status::status(
-            history,
+            monitor,
             cluster,
             nodes.iter().copied().collect(),
         )))

@@ -4,11 +4,11 @@ use quorate_core::status::{Ability, Counted, DecisionStatus, QuorumCount, Shortf
 use quorate_core::{Cluster, NodeId, NodeSet, phrase};
 
 use super::settings::Settings;
-use super::{FastPaxos, History, Quorums, Round, Tally};
+use super::{FastPaxos, Monitor, Quorums, Round, Tally};
 use crate::basic::message::short_label;
 
 pub(super) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, FastPaxos>,
     nodes: NodeSet,
 ) -> DecisionStatus {
@@ -26,7 +26,7 @@ pub(super) fn status(
         (!has_voted && disk.promised <= Some(round)).then_some(round)
     };
     let has_open_round = states().filter_map(unvoted).any(|round| {
-        let tallies = history.votes.for_round(round).into_iter().flat_map(Tally::iter);
+        let tallies = monitor.votes.for_round(round).into_iter().flat_map(Tally::iter);
         let votes = tallies.map(|(_, voters)| voters.len()).max().unwrap_or(0);
         votes + states().filter(|it| unvoted(it) == Some(round)).count() >= quorums.fast.into()
     });
@@ -39,10 +39,10 @@ pub(super) fn status(
     };
     let lowest = Round { number: 0, is_fast: false };
     DecisionStatus {
-        chosen: history.decided_values.first().map(|value| short_label(&value.operation)),
+        chosen: monitor.decided_values.first().map(|value| short_label(&value.operation)),
         learners: states().filter(|it| it.learner.learned().is_some()).map(|it| it.me).collect(),
         decide: quorum.ability().and(coordinate),
-        has_votes: history.votes.proposals_from(lowest).next().is_some(),
+        has_votes: monitor.votes.proposals_from(lowest).next().is_some(),
         is_proposing: states().any(|it| {
             let has_value = it.acceptor.first_proposal().is_some();
             is_coordinator(&it.me) && has_value && it.learner.learned().is_none()

@@ -2,19 +2,19 @@
 
 use quorate_core::{Cluster, Holding, HoldingVisitor, NodeId};
 
-use super::checks::history::History;
+use super::checks::monitor::Monitor;
 use super::state::log::Slots;
 use super::state::{Decree, MultiPaxos, Proposal};
 
 pub(super) fn visit(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, MultiPaxos>,
     node: NodeId,
     visit: &mut HoldingVisitor<'_>,
 ) {
     let Some(disk) = cluster.durable(node) else { return };
     // A snapshot keeps only the effect of its commands, but the monitor knows what was chosen.
-    for command in history.chosen_commands(disk.snapshot.slot) {
+    for command in monitor.chosen_commands(disk.snapshot.slot) {
         visit(command.operation, Holding::Committed);
     }
     let (slots, executed) = match cluster.volatile(node) {

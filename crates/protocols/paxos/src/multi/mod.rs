@@ -57,7 +57,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use checks::history::History;
+pub use checks::monitor::Monitor;
 pub use message::{ChosenSlots, Message};
 pub use state::ballot::Ballot;
 pub use state::decisions::Decisions;

@@ -7,7 +7,7 @@ use quorate_core::{
     Parameters, Phrase, Property, Protocol, Tick, phrase,
 };
 
-use super::checks::history::History;
+use super::checks::monitor::Monitor;
 use super::checks::{assumptions, properties};
 use super::message::{Accept, Heartbeat, Message};
 use super::meta;
@@ -19,7 +19,7 @@ impl Protocol for MultiPaxos {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Monitor = History;
+    type Monitor = Monitor;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
@@ -114,21 +114,21 @@ impl Protocol for MultiPaxos {
     }
 
     fn status(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        super::status::status(history, cluster, nodes.iter().copied().collect())
+        super::status::status(monitor, cluster, nodes.iter().copied().collect())
             .map(ProtocolStatus::Log)
     }
 
     fn visit_holdings(
-        history: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         node: NodeId,
         visit: &mut HoldingVisitor<'_>,
     ) {
-        super::holdings::visit(history, cluster, node, visit);
+        super::holdings::visit(monitor, cluster, node, visit);
     }
 
     fn on_admin_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Self>) {

@@ -4,16 +4,16 @@ use quorate_core::status::{Ability, Counted, LogStatus, QuorumCount, Threshold};
 use quorate_core::{Cluster, NodeId, NodeSet, phrase, text};
 
 use super::state::Role;
-use super::{Decree, History, MultiPaxos};
+use super::{Decree, Monitor, MultiPaxos};
 
 pub(super) fn status(
-    history: &History,
+    monitor: &Monitor,
     cluster: &Cluster<'_, MultiPaxos>,
     nodes: NodeSet,
 ) -> Option<LogStatus> {
     let servers = || nodes.iter().filter_map(|node| cluster.state(node));
     let next_slot = servers().map(|(server, _)| server.last_executed).max()? + 1;
-    let (chosen, config) = history.chosen_prefix();
+    let (chosen, config) = monitor.chosen_prefix();
 
     // A new command needs every configuration up to its slot, and a proposed change may be chosen.
     let mut members = config.members.clone();

@@ -1,6 +1,6 @@
 //! The properties, which an observer checks after every event. No handler can read its state.
 
-pub(crate) mod history;
+pub(crate) mod monitor;
 mod progress;
 pub(crate) mod properties;
 mod repairs;

@@ -4,12 +4,12 @@ use std::cell::Cell;
 
 use quorate_core::{FaultState, NodeId, NodeSet, Text, text};
 
-use crate::checks::history::{History, has_entry, initial_configuration};
+use crate::checks::monitor::{Monitor, has_entry, initial_configuration};
 use crate::checks::properties::RaftCluster;
 use crate::settings::Settings;
 use crate::state::configuration::{Configuration, intersection};
 
-impl History {
+impl Monitor {
     /// The latest configuration that a leader has committed.
     pub(crate) fn committed_configuration(&self, cluster: &RaftCluster<'_>) -> Configuration {
         self.last_committed_configuration.unwrap_or_else(|| initial_configuration(cluster))

@@ -19,8 +19,8 @@ use quorate_core::{
     majority, phrase, text,
 };
 
-use crate::checks::history::{
-    AppliedEntry, History, ObservedEntry, ReadRecord, ServerChange, ServerRecord, has_entry,
+use crate::checks::monitor::{
+    AppliedEntry, Monitor, ObservedEntry, ReadRecord, ServerChange, ServerRecord, has_entry,
     initial_configuration,
 };
 use crate::checks::progress::election_livelock;
@@ -128,7 +128,7 @@ pub(crate) fn resolves_split_votes(parameters: &Parameters, nodes: usize, hop: T
         && hop * (majority(nodes) as Tick + 1) * MIN_ELECTION_ATTEMPTS <= timeout_range * attempts
 }
 
-impl quorate_core::PropertyMonitor<Raft> for History {
+impl quorate_core::PropertyMonitor<Raft> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Raft>,
@@ -241,7 +241,7 @@ impl quorate_core::PropertyMonitor<Raft> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn check_step(
         &mut self,
         node: NodeId,

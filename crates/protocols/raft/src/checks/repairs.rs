@@ -7,7 +7,7 @@ use std::mem::replace;
 
 use quorate_core::{NodeId, PropertyReport, SortedMap, Tick, phrase};
 
-use crate::checks::history::ServerChange;
+use crate::checks::monitor::ServerChange;
 use crate::checks::properties::{PROGRESS, RaftCluster};
 use crate::message::Message;
 use crate::settings::Settings;

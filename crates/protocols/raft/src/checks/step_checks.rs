@@ -2,7 +2,7 @@
 
 use quorate_core::{NodeId, Text, phrase, text};
 
-use crate::checks::history::{ServerChange, has_entry};
+use crate::checks::monitor::{ServerChange, has_entry};
 use crate::checks::properties::RaftCluster;
 use crate::message::{AppendRequest, Message, VoteReply};
 use crate::state::{Disk, Role};

@@ -341,13 +341,13 @@ fn unpersisted_leader_term_is_detected() {
         leader_commit: 0,
     });
     let heartbeat = AnyMessage::new(heartbeat);
-    let mut history = entry::<Raft>().history();
-    let history = std::rc::Rc::get_mut(&mut history).expect("a new history should not be shared");
+    let mut monitor = entry::<Raft>().monitor();
+    let monitor = std::rc::Rc::get_mut(&mut monitor).expect("a new monitor should not be shared");
     let (processes, parameters, bugs) =
         (servers.cluster.processes(), &servers.cluster.parameters, servers.cluster.bugs);
     let cluster = AnyCluster { processes, parameters, bugs, now: 0 };
     let mut report = PropertyReport::default();
-    history.observe(AnyObservation::Sent(A, B, &heartbeat), cluster, &mut report);
+    monitor.observe(AnyObservation::Sent(A, B, &heartbeat), cluster, &mut report);
     let violated: Vec<_> = report.drain().map(|(index, _)| Raft::PROPERTIES[index].id).collect();
     assert_eq!(violated, ["PersistBeforeSend"]);
 }

@@ -12,8 +12,8 @@ use quorate_core::{
     PropertyReport, Text, phrase, text,
 };
 
-use crate::checks::history::{
-    Configuration, DeliveryEvent, History, InstallEvent, MessageId, SendEvent, TokenVisitEvent,
+use crate::checks::monitor::{
+    Configuration, DeliveryEvent, InstallEvent, MessageId, Monitor, SendEvent, TokenVisitEvent,
     Transition, all_rings_installed,
 };
 use crate::message::{Message, RingId};
@@ -93,7 +93,7 @@ fn delivery_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     formation_deadline(parameters, nodes) + 8 * rotation
 }
 
-impl quorate_core::PropertyMonitor<Totem> for History {
+impl quorate_core::PropertyMonitor<Totem> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Totem>,
@@ -219,7 +219,7 @@ fn check_visit(visit: &TokenVisitEvent, cluster: &ClusterState<'_>, report: &mut
     report.check(FLOW_CONTROL, check_flow_control(visit.node, cluster));
 }
 
-impl History {
+impl Monitor {
     /// Checks the delivery of a message.
     fn check_delivery(&mut self, delivery_event: &DeliveryEvent, report: &mut PropertyReport) {
         let DeliveryEvent {
@@ -329,7 +329,7 @@ impl History {
         let DeliveryEvent { node, message_id: MessageId { ring, seq }, .. } = *delivery_event;
         let sent = self.message_record(MessageId { ring, seq })?;
         let is_predecessor = |earlier: &&u64| {
-            let has_same_sender = |record: &crate::checks::history::MessageRecord| {
+            let has_same_sender = |record: &crate::checks::monitor::MessageRecord| {
                 record.regular.sender == sent.regular.sender
             };
             let recorded = self.message_record(MessageId { ring, seq: **earlier });
@@ -391,7 +391,7 @@ impl History {
     fn check_safe_delivery_on_install(&self, installation: &InstallEvent) -> Option<Text> {
         let node = installation.node;
         let old_configuration = self.configurations.get(&installation.previous.ring)?;
-        let is_missed = |sent: &&crate::checks::history::MessageRecord| {
+        let is_missed = |sent: &&crate::checks::monitor::MessageRecord| {
             sent.must_deliver.contains(node) && !sent.delivered_by.contains(node)
         };
         let sent = old_configuration.messages.iter().flatten().find(is_missed)?;

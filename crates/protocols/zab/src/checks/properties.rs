@@ -12,8 +12,8 @@ use quorate_core::{
     text,
 };
 
-use crate::checks::history::{
-    ClientRecord, History, ServerChange, ServerRecord, context_zxid, is_active_leader, is_successor,
+use crate::checks::monitor::{
+    ClientRecord, Monitor, ServerChange, ServerRecord, context_zxid, is_active_leader, is_successor,
 };
 use crate::message::{HistorySummary, Message};
 use crate::settings::{ReadMode, Settings};
@@ -105,7 +105,7 @@ fn liveness_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     3 * attempt + nodes as Tick * 700 * MILLISECOND
 }
 
-impl quorate_core::PropertyMonitor<Zab> for History {
+impl quorate_core::PropertyMonitor<Zab> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Zab>,
@@ -244,7 +244,7 @@ struct ClientResponse {
     applied_zxid: u64,
 }
 
-impl History {
+impl Monitor {
     /// Checks the properties that a server's state change can affect.
     fn check_change(
         &self,

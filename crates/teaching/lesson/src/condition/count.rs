@@ -50,7 +50,7 @@ impl Condition {
                 Clause::HasOperation { selector: NodeSelector::Count(needed), operation, holding },
             ] => (Clause::HasOperation { selector: any_nodes, operation, holding }, needed),
             [Clause::InformedCount(needed)] => {
-                let propagation = world.history().and_then(|history| history.propagation());
+                let propagation = world.monitor().and_then(|monitor| monitor.propagation());
                 return ClauseProgress::new(
                     propagation.map_or(0, |propagation| propagation.arrivals().len()),
                     needed,

@@ -102,7 +102,7 @@ impl Spreads {
         beats: &mut Beats,
         world: &World,
     ) {
-        let rounds = world.history().and_then(|it| it.rounds(&world.setup().parameters));
+        let rounds = world.monitor().and_then(|it| it.rounds(&world.setup().parameters));
         let Some(rounds) = &rounds else { return };
         let start = sentences.iter().find(|sentence| sentence.id == rounds.start.id).copied();
         let is_reset = matches!(event.kind, EventKind::Action(Action::Wipe(_)))

@@ -97,7 +97,7 @@ impl Observer<'_> {
     fn obstacle(&self, side: &[NodeId]) -> Option<Text> {
         let goals = LivenessGoal::all(self.world.setup().protocol.properties(), 0);
         let goal = goals.into_iter().find(|goal| goal.trigger == PendingTrigger::ClientRequest);
-        let obstruction = goal.and_then(|it| self.world.history()?.obstruction(it, self.world));
+        let obstruction = goal.and_then(|it| self.world.monitor()?.obstruction(it, self.world));
         obstruction.or_else(|| self.clients().find_map(|client| self.stranded(client, side)))
     }
 

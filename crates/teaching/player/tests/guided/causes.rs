@@ -86,7 +86,7 @@ fn each_round_counts_the_nodes_that_the_picture_fills() {
         while viewer.now_ms < 70_000.0 {
             viewer.frame(&|| true);
             let world = viewer.timeline.world();
-            let propagation = world.history().and_then(|it| it.propagation()).expect("gossip");
+            let propagation = world.monitor().and_then(|it| it.propagation()).expect("gossip");
             let nodes = (0..world.processes().len() as u16).map(NodeId::new);
             informed =
                 nodes.filter(|it| propagation.compartment(*it) != Compartment::Susceptible).count();

@@ -79,7 +79,7 @@ fn a_round_counts_the_running_nodes_that_the_picture_fills() {
             let line = viewer.narrative.lines(&viewer.timeline).pop();
             let line = line.map(|it| it.render(Language::English)).unwrap_or_default();
             if line.starts_with("Round") {
-                let spread = world.history().and_then(|it| it.propagation()).expect("gossip");
+                let spread = world.monitor().and_then(|it| it.propagation()).expect("gossip");
                 let is_filled = |node: &_| spread.compartment(*node) != Compartment::Susceptible;
                 let count = world.running_nodes().into_iter().filter(is_filled).count();
                 assert!(line.contains(&format!("[{count} of 7")), "{link}: {line}");

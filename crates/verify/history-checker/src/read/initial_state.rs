@@ -5,10 +5,10 @@ use std::rc::Rc;
 use quorate_core::{Operation, OperationResult, Text, text};
 
 use super::value::{Reader, Value};
-use super::{AnyMonitor, ReadError, messages};
+use super::{AnyHistory, ReadError, messages};
 use crate::model::{HistoryOf, Model, QueueState, Symbols, quoted};
 
-impl AnyMonitor {
+impl AnyHistory {
     /// Sets the initial state of every object. Depending on the model, `text` is a value, a list of
     /// values, or the state of a lock. If `text` is invalid, the error describes the expected
     /// format.

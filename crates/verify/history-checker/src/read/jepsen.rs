@@ -16,7 +16,7 @@ use super::objects::{
 use super::summary::{IgnoredFieldTracker, MissingData, Summary};
 use super::transactions::{self, TransactionParser};
 use super::value::Value;
-use super::{AnyMonitor, Format, ModelKind, ParsedHistory, ReadError, messages};
+use super::{AnyHistory, Format, ModelKind, ParsedHistory, ReadError, messages};
 use crate::history::History;
 use crate::model::{Keyed, Lock, Queue, Register, Set, Store, Symbols, TextStore};
 
@@ -31,18 +31,18 @@ pub(super) fn read(text: &str, kind: ModelKind) -> Result<ParsedHistory, ReadErr
             read_keyed(text, StoreParser::default(), |it, names, symbols, history| {
                 it.reject_mixed_arithmetic(&symbols)?;
                 let model = Store { nil: symbols.get("nil"), ..Store::default() };
-                Ok(AnyMonitor::Store(Keyed::with_symbols(model, names, symbols), history))
+                Ok(AnyHistory::Store(Keyed::with_symbols(model, names, symbols), history))
             })
         }
         ModelKind::Lock => read_keyed(text, LockParser, |_, names, _, history| {
-            Ok(AnyMonitor::Lock(Keyed::new(Lock, names), history))
+            Ok(AnyHistory::Lock(Keyed::new(Lock, names), history))
         }),
         ModelKind::Set => read_keyed(text, SetParser, |_, names, symbols, history| {
-            Ok(AnyMonitor::Set(Keyed::with_symbols(Set, names, symbols), history))
+            Ok(AnyHistory::Set(Keyed::with_symbols(Set, names, symbols), history))
         }),
         ModelKind::Queue => {
             read_keyed(text, QueueParser::default(), |queues, names, symbols, history| {
-                Ok(AnyMonitor::Queue(
+                Ok(AnyHistory::Queue(
                     Keyed::with_symbols(Queue, names, symbols),
                     queues.expand_drains(&history)?,
                 ))
@@ -53,7 +53,7 @@ pub(super) fn read(text: &str, kind: ModelKind) -> Result<ParsedHistory, ReadErr
             TransactionParser::default(),
             |registers, names, mut symbols, history| {
                 let model = registers.finish(&mut symbols);
-                Ok(AnyMonitor::Registers(Keyed::with_symbols(model, names, symbols), history))
+                Ok(AnyHistory::Registers(Keyed::with_symbols(model, names, symbols), history))
             },
         ),
         ModelKind::Register | ModelKind::CasRegister => {
@@ -61,7 +61,7 @@ pub(super) fn read(text: &str, kind: ModelKind) -> Result<ParsedHistory, ReadErr
             read_keyed(text, register, |_, names, mut symbols, history| {
                 let start = Some(Some(symbols.nil()));
                 let model = Keyed { start, ..Keyed::with_symbols(Register, names, symbols) };
-                Ok(AnyMonitor::Register(model, history))
+                Ok(AnyHistory::Register(model, history))
             })
         }
         ModelKind::Decision => Err(ReadError::new(0, messages::JEPSEN_KINDS.text(), kind.id())),
@@ -71,7 +71,7 @@ pub(super) fn read(text: &str, kind: ModelKind) -> Result<ParsedHistory, ReadErr
 /// Reads a Porcupine key-value history, in which each event has a `:key` field.
 pub(super) fn read_porcupine(text: &str) -> Result<ParsedHistory, ReadError> {
     read_events(text, Format::PorcupineKv, TextParser, |_, _, history| {
-        Ok(AnyMonitor::Text(TextStore::default(), history))
+        Ok(AnyHistory::Text(TextStore::default(), history))
     })
 }
 
@@ -81,7 +81,7 @@ type KeyedHistory<O> =
 fn read_keyed<O: OperationParser>(
     text: &str,
     parser: O,
-    finish: impl FnOnce(O, Vec<String>, Symbols, KeyedHistory<O>) -> Result<AnyMonitor, ReadError>,
+    finish: impl FnOnce(O, Vec<String>, Symbols, KeyedHistory<O>) -> Result<AnyHistory, ReadError>,
 ) -> Result<ParsedHistory, ReadError> {
     // The scan reads the file a second time, so it waits until a pair occurs.
     let pair_values = OnceCell::new();
@@ -114,7 +114,7 @@ fn read_events<O: OperationParser>(
     text: &str,
     format: Format,
     mut parser: O,
-    finish: impl FnOnce(O, Symbols, History<O::Input, O::Output>) -> Result<AnyMonitor, ReadError>,
+    finish: impl FnOnce(O, Symbols, History<O::Input, O::Output>) -> Result<AnyHistory, ReadError>,
 ) -> Result<ParsedHistory, ReadError> {
     let (mut events, mut symbols) = (HistoryBuilder::default(), Symbols::default());
     let (mut summary, mut ignored) = (Summary::default(), IgnoredFieldTracker::default());

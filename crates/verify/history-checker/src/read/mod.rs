@@ -138,7 +138,7 @@ impl ModelKind {
 
 /// A parsed history and its model.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum AnyMonitor {
+pub enum AnyHistory {
     /// A register history.
     Register(Keyed<Register>, HistoryOf<Keyed<Register>>),
     /// A numeric key-value history.
@@ -166,7 +166,7 @@ pub trait HistoryVisitor {
     fn visit<M: Model + 'static>(self, model: &M, history: &HistoryOf<M>) -> Self::Output;
 }
 
-impl AnyMonitor {
+impl AnyHistory {
     /// Calls the visitor with the concrete model and history.
     pub fn accept<J: HistoryVisitor>(&self, visitor: J) -> J::Output {
         match self {
@@ -192,7 +192,7 @@ pub struct ParsedHistory {
     /// The number of unrelated lines in a log.
     pub skipped_lines: usize,
     /// The history, without operations that had no effect.
-    pub history: AnyMonitor,
+    pub history: AnyHistory,
     /// The process names, indexed by process ID.
     pub processes: Vec<String>,
     /// Outcome counts and details of any ignored input.

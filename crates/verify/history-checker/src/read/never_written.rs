@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use quorate_core::{Operation, OperationResult};
 
-use super::AnyMonitor;
+use super::AnyHistory;
 use crate::history::{Call, History};
 use crate::model::{
     Access, Keyed, Model, QueueInput, QueueOutput, ReadResults, Register, RegisterInput,
@@ -16,7 +16,7 @@ use crate::model::{
 pub struct NeverWrittenValue {
     /// The value.
     pub value: String,
-    /// An argument for [`AnyMonitor::set_initial_state`] that adds the value to the initial state.
+    /// An argument for [`AnyHistory::set_initial_state`] that adds the value to the initial state.
     pub initial_state_argument: String,
     /// False if the initial value was given, or if another value had been written or read before
     /// the operation started.
@@ -25,7 +25,7 @@ pub struct NeverWrittenValue {
     pub(crate) failed_write: Option<usize>,
 }
 
-impl AnyMonitor {
+impl AnyHistory {
     /// Returns a value that the call at `position` observed, but that was neither in the initial
     /// state nor written by any operation that may precede the call.
     #[must_use]

@@ -3,7 +3,7 @@
 
 use quorate_core::text;
 
-use super::{AnyMonitor, ParsedHistory, ReadError};
+use super::{AnyHistory, ParsedHistory, ReadError};
 use crate::history::{Call, History};
 use crate::model::{Access, ReadResults, RegisterOutput, Transaction};
 
@@ -13,11 +13,11 @@ impl ParsedHistory {
         let positions = 0..self.operations;
         self.summary.ignored_nil_reads += positions.map(|it| self.nil_reads(it)).sum::<usize>();
         match &mut self.history {
-            AnyMonitor::Register(model, history) => {
+            AnyHistory::Register(model, history) => {
                 let nil = RegisterOutput::Value(model.symbols.get("nil"));
                 edit_calls(history, |call| call.output = call.output.filter(|it| *it != nil));
             }
-            AnyMonitor::Registers(model, history) => {
+            AnyHistory::Registers(model, history) => {
                 edit_calls(history, |call| remove_reads(call, model.symbols.get("nil")));
             }
             _ => {
@@ -37,11 +37,11 @@ impl ParsedHistory {
     /// The number of times that the call at `position` read `nil` from a register.
     pub(crate) fn nil_reads(&self, position: usize) -> usize {
         match &self.history {
-            AnyMonitor::Register(model, history) => {
+            AnyHistory::Register(model, history) => {
                 let output = history.calls().get(position).and_then(|call| call.output);
                 usize::from(output == Some(RegisterOutput::Value(model.symbols.get("nil"))))
             }
-            AnyMonitor::Registers(model, history) => {
+            AnyHistory::Registers(model, history) => {
                 let results = history.calls().get(position).and_then(|call| call.output.as_ref());
                 results.into_iter().flatten().filter(|it| **it == model.symbols.get("nil")).count()
             }

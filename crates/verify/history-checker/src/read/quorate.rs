@@ -10,7 +10,7 @@ use super::line::Line;
 use super::names::Names;
 use super::transactions::{self, TransactionParser};
 use super::value::Value;
-use super::{AnyMonitor, Format, ModelKind, ParsedHistory, ReadError, SourceLines, messages};
+use super::{AnyHistory, Format, ModelKind, ParsedHistory, ReadError, SourceLines, messages};
 use crate::history::{Call, History, LogicalTime};
 use crate::model::{
     Decision, Keyed, Lock, LockInput, LockOutput, Queue, QueueInput, QueueOutput, ReadResults,
@@ -83,9 +83,9 @@ impl<'b, 'a> Operations<'b, 'a> {
         SourceLines::PerCall(lines.iter().map(|line| line.number).collect())
     }
 
-    fn interpret(&self, kind: ModelKind) -> Result<AnyMonitor, ReadError> {
+    fn interpret(&self, kind: ModelKind) -> Result<AnyHistory, ReadError> {
         if kind == ModelKind::KeyValue && self.has_string_values() {
-            return Ok(AnyMonitor::Text(TextStore::default(), self.history(Line::text_store)?));
+            return Ok(AnyHistory::Text(TextStore::default(), self.history(Line::text_store)?));
         }
         self.reject_placeholders()?;
         let mut symbols = Symbols::default();
@@ -94,7 +94,7 @@ impl<'b, 'a> Operations<'b, 'a> {
                 let (names, history) =
                     self.keyed_history(|line| line.register(kind, &mut symbols))?;
                 let start = Some(Some(symbols.nil()));
-                AnyMonitor::Register(
+                AnyHistory::Register(
                     Keyed { start, ..Keyed::with_symbols(Register, names, symbols) },
                     history,
                 )
@@ -103,31 +103,31 @@ impl<'b, 'a> Operations<'b, 'a> {
             ModelKind::Decision => {
                 let history = self.history(|line| line.proposal(&mut symbols))?;
                 self.reject_mixed_arithmetic(&symbols)?;
-                AnyMonitor::Decision(Keyed::with_symbols(Decision, Vec::new(), symbols), history)
+                AnyHistory::Decision(Keyed::with_symbols(Decision, Vec::new(), symbols), history)
             }
             ModelKind::Queue => {
                 let (names, history) = self.keyed_history(|line| line.queue(&mut symbols))?;
-                AnyMonitor::Queue(Keyed::with_symbols(Queue, names, symbols), history)
+                AnyHistory::Queue(Keyed::with_symbols(Queue, names, symbols), history)
             }
             ModelKind::Set => {
                 let (names, history) = self.keyed_history(|line| line.set(&mut symbols))?;
-                AnyMonitor::Set(Keyed::with_symbols(Set, names, symbols), history)
+                AnyHistory::Set(Keyed::with_symbols(Set, names, symbols), history)
             }
             ModelKind::Lock => {
                 let (names, history) = self.keyed_history(Line::lock)?;
-                AnyMonitor::Lock(Keyed::new(Lock, names), history)
+                AnyHistory::Lock(Keyed::new(Lock, names), history)
             }
             ModelKind::Registers => {
                 let mut registers = TransactionParser::default();
                 let (names, history) =
                     self.keyed_history(|line| line.transaction(&mut registers, &mut symbols))?;
                 let model = registers.finish(&mut symbols);
-                AnyMonitor::Registers(Keyed::with_symbols(model, names, symbols), history)
+                AnyHistory::Registers(Keyed::with_symbols(model, names, symbols), history)
             }
         })
     }
 
-    fn store(&self) -> Result<AnyMonitor, ReadError> {
+    fn store(&self) -> Result<AnyHistory, ReadError> {
         let mut symbols = Symbols::default();
         // A failed compare-and-set may record the value that it observed. If any of them does not,
         // ignore the observed values for all of them.
@@ -139,7 +139,7 @@ impl<'b, 'a> Operations<'b, 'a> {
         })?;
         self.reject_mixed_arithmetic(&symbols)?;
         let model = Store { silent_mismatch, nil: symbols.get("nil") };
-        Ok(AnyMonitor::Store(Keyed::with_symbols(model, names, symbols), history))
+        Ok(AnyHistory::Store(Keyed::with_symbols(model, names, symbols), history))
     }
 
     fn has_string_values(&self) -> bool {

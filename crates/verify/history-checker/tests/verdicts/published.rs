@@ -2,7 +2,7 @@
 
 use quorate_core::Language;
 use quorate_history_checker::read::{
-    AnyMonitor, Format, HistoryVisitor, ModelKind, ParsedHistory, read,
+    AnyHistory, Format, HistoryVisitor, ModelKind, ParsedHistory, read,
 };
 use quorate_history_checker::{
     Bounds, ConsistencyReport, HistoryOf, Model, OnlineChecker, TextStore, Verdict, check,
@@ -24,7 +24,7 @@ fn check_both<M: Model>(model: &M, history: &HistoryOf<M>) -> ConsistencyReport<
 }
 
 fn text_history(parsed: &ParsedHistory) -> &HistoryOf<TextStore> {
-    let AnyMonitor::Text(_, history) = &parsed.history else { panic!("expected a string history") };
+    let AnyHistory::Text(_, history) = &parsed.history else { panic!("expected a string history") };
     history
 }
 

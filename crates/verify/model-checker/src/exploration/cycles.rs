@@ -118,30 +118,30 @@ impl Exploration {
     /// Returns a bitmask of the outstanding goals. A goal that the state already satisfies is not
     /// outstanding, even if no event has reported it as reached.
     fn outstanding_goals(&self, state: &State, cluster: AnyCluster<'_>) -> u64 {
-        let Some(history) = &state.monitor_state else { return 0 };
+        let Some(monitor_state) = &state.monitor_state else { return 0 };
         self.goals_where(|LivenessGoal { property, trigger, node }| {
             let is_triggered = match trigger {
                 PendingTrigger::ClientRequest => waiting_clients(state).next().is_some(),
-                PendingTrigger::Explicit => history.pending & property_bit(property) != 0,
-                PendingTrigger::PerNode => {
-                    node.is_some_and(|it| history.monitor.waiting_nodes(property).contains(it))
-                }
+                PendingTrigger::Explicit => monitor_state.pending & property_bit(property) != 0,
+                PendingTrigger::PerNode => node
+                    .is_some_and(|it| monitor_state.monitor.waiting_nodes(property).contains(it)),
             };
-            is_triggered && !history.monitor.is_satisfied(property, cluster)
+            is_triggered && !monitor_state.monitor.is_satisfied(property, cluster)
         })
     }
 
     /// Returns the subset of `goals` that no fault keeps out of reach.
     fn attainable_goals(&self, goals: u64, state: &State, faults: &dyn FaultState) -> u64 {
-        let history = state.monitor_state.as_ref();
-        let Some(history) = history.filter(|_| goals != 0 && faults.allows_progress()) else {
+        let monitor_state = state.monitor_state.as_ref();
+        let Some(monitor_state) = monitor_state.filter(|_| goals != 0 && faults.allows_progress())
+        else {
             return 0;
         };
         let has_connected_client = waiting_clients(state).any(|it| faults.reaches_cluster(it));
         goals
             & self.goals_where(|goal| {
                 (has_connected_client || goal.trigger != PendingTrigger::ClientRequest)
-                    && history.monitor.obstruction(goal, faults).is_none()
+                    && monitor_state.monitor.obstruction(goal, faults).is_none()
             })
     }
 

@@ -1,4 +1,4 @@
 //! The properties, which an observer checks after every event. No handler can read its state.
 
-pub mod history;
+pub mod monitor;
 pub mod properties;

@@ -1,8 +1,8 @@
-//! The properties of anti-entropy, which [`History`] checks. Liveness deadlines apply only while
+//! The properties of anti-entropy, which [`Monitor`] checks. Liveness deadlines apply only while
 //! all sites are up and connected (see [`can_progress`]).
 //!
 //! [`can_progress`]: quorate_core::Protocol::can_progress
-//! [`History`]: crate::anti_entropy::checks::history::History
+//! [`Monitor`]: crate::anti_entropy::checks::monitor::Monitor
 
 use quorate_core::{Parameters, Tick};
 

@@ -5,13 +5,13 @@ use quorate_core::{
 };
 
 use super::rules;
-use crate::anti_entropy::History;
+use crate::anti_entropy::Monitor;
 use crate::anti_entropy::settings::{Dissemination, Exchange, Settings};
 use crate::cycle::Mode;
 
 static ARRIVALS: &[&RuleInfo] = &[rules::LEARNS.info(), rules::DELETES.info()];
 
-impl Propagation for History {
+impl Propagation for Monitor {
     fn arrivals(&self) -> &SharedVec<Arrival> {
         &self.latest_arrivals
     }

@@ -76,7 +76,7 @@ fn detection_deadline(parameters: &Parameters, nodes: usize) -> Tick {
 
 /// The checker's state for one run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// A snapshot of each node after its latest step.
     observers: SharedVec<Observer>,
     /// The crashed members that are being tracked. A member is done only once no observer considers
@@ -172,7 +172,7 @@ impl Mistakes {
     }
 }
 
-impl quorate_core::PropertyMonitor<Heartbeats> for History {
+impl quorate_core::PropertyMonitor<Heartbeats> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Heartbeats>,
@@ -231,7 +231,7 @@ impl quorate_core::PropertyMonitor<Heartbeats> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn observer(&mut self, node: NodeId) -> Option<&mut Observer> {
         while self.observers.len() <= node.index() {
             self.observers.push(Observer::default());

@@ -40,7 +40,7 @@ type MailId = (NodeId, Timestamp);
 
 /// The monitor's state for one run, including a snapshot of each site.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     sites: SharedVec<SiteSnapshot>,
     /// The sender and ID of the message currently tracked for liveness.
     tracked_mail: Obligation<(NodeId, MailId)>,
@@ -63,7 +63,7 @@ struct SiteSnapshot {
     acked: SortedSet<MailId>,
 }
 
-impl quorate_core::PropertyMonitor<DirectMail> for History {
+impl quorate_core::PropertyMonitor<DirectMail> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, DirectMail>,
@@ -121,7 +121,7 @@ impl quorate_core::PropertyMonitor<DirectMail> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn record_persisted(&mut self, node: NodeId, update: &Update) {
         let Some(site) = self.sites.get_mut(node.index()) else { return };
         if site

@@ -35,7 +35,7 @@ quorate_core::properties! {
 
 /// The property monitor, which keeps a record of each rumor and a snapshot of each site.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     rumors: SharedVec<Rumor>,
     positions: Unhashed<RumorIndex>,
     sites: SharedVec<Site>,
@@ -93,7 +93,7 @@ struct Site {
 /// The monitor's state for one hot rumor at one site.
 #[derive(Clone, Copy, StableHash)]
 struct TrackedRumor {
-    /// The rumor's index in [`History::rumors`].
+    /// The rumor's index in [`Monitor::rumors`].
     rumor: u32,
     /// The rumor's ID, cached because a site may have thousands of hot rumors to check on every
     /// step.
@@ -106,7 +106,7 @@ struct TrackedRumor {
 
 type View<'a> = Cluster<'a, RumorMongering>;
 
-impl quorate_core::PropertyMonitor<RumorMongering> for History {
+impl quorate_core::PropertyMonitor<RumorMongering> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, RumorMongering>,
@@ -169,7 +169,7 @@ impl quorate_core::PropertyMonitor<RumorMongering> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// Checks a site's new rumors, hot rumors and traffic counter after it has handled an event.
     fn on_step(&mut self, node: NodeId, cluster: &View<'_>, report: &mut PropertyReport) {
         let (Some(site), Some(disk)) = (cluster.volatile(node), cluster.durable(node)) else {

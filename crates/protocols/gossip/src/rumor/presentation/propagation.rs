@@ -6,7 +6,7 @@ use quorate_core::{
 };
 
 use super::rules;
-use crate::rumor::History;
+use crate::rumor::Monitor;
 use crate::rumor::settings::Settings;
 
 static ARRIVALS: &[&RuleInfo] = &[rules::LEARNS.info()];
@@ -19,7 +19,7 @@ pub(crate) struct PropagationLog {
     pub(crate) arrivals: SharedVec<Arrival>,
 }
 
-impl Propagation for History {
+impl Propagation for Monitor {
     fn arrivals(&self) -> &SharedVec<Arrival> {
         &self.latest.0.arrivals
     }

@@ -1,5 +1,5 @@
 //! The properties, which an observer checks after every event. No handler can read its state.
 
-pub mod history;
 pub(super) mod latest_write;
+pub mod monitor;
 pub mod properties;

@@ -1,4 +1,4 @@
-//! The properties of Scuttlebutt, which the [`History`](crate::scuttlebutt::History) monitor
+//! The properties of Scuttlebutt, which the [`Monitor`](crate::scuttlebutt::Monitor) monitor
 //! checks. All except convergence are invariants that hold despite crashes and lost, duplicated or
 //! delayed messages.
 

@@ -80,7 +80,7 @@ fn agreement_deadline(parameters: &Parameters, nodes: usize) -> Tick {
 
 /// The monitor's state for one run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// A snapshot of each node after its latest step.
     observers: SharedVec<Observer>,
     /// Whether completeness, accuracy and agreement currently hold, or `None` before the first
@@ -122,7 +122,7 @@ struct Observer {
     has_left: bool,
 }
 
-/// The liveness properties, in the order of [`History::satisfied`].
+/// The liveness properties, in the order of [`Monitor::satisfied`].
 const LIVENESS_PROPERTIES: [usize; 3] = [COMPLETENESS, ACCURACY, AGREEMENT];
 
 /// Returns true if a node is up and has not left.
@@ -142,7 +142,7 @@ fn can_discover(seeds: u16, cluster: &View<'_>) -> bool {
     seeds == 0 || (0..seeds).any(|index| is_active(NodeId::new(index), cluster))
 }
 
-impl quorate_core::PropertyMonitor<Swim> for History {
+impl quorate_core::PropertyMonitor<Swim> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Swim>,
@@ -200,7 +200,7 @@ impl quorate_core::PropertyMonitor<Swim> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn observer(&mut self, node: NodeId) -> Option<&mut Observer> {
         while self.observers.len() <= node.index() {
             self.observers.push(Observer::default());

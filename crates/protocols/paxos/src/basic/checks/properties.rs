@@ -11,7 +11,7 @@ use quorate_core::{
 };
 
 use crate::basic::BasicPaxos;
-use crate::basic::checks::history::{History, Vote, acceptor_mask};
+use crate::basic::checks::monitor::{Monitor, Vote, acceptor_mask};
 use crate::basic::checks::safety::{safe_at, shows_safe_at};
 use crate::basic::message::{Message, Proposal, short_label};
 use crate::basic::number::ProposalId;
@@ -60,7 +60,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_core::PropertyMonitor<BasicPaxos> for History {
+impl quorate_core::PropertyMonitor<BasicPaxos> for Monitor {
     fn observe(
         &mut self,
         observation: &PaxosObservation<'_>,
@@ -110,7 +110,7 @@ impl quorate_core::PropertyMonitor<BasicPaxos> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// True if a Prepare is below an old promise that its acceptor does not report. Each retry then
     /// closes the gap by one round, however large an earlier fault has made it. A recent promise
     /// does not count, because a competing proposer could renew it forever.

@@ -7,7 +7,7 @@
 
 use quorate_core::{Command, NodeId};
 
-use crate::basic::checks::history::{AcceptorMask, Vote, Votes, acceptor_mask};
+use crate::basic::checks::monitor::{AcceptorMask, Vote, Votes, acceptor_mask};
 use crate::basic::message::Proposal;
 use crate::basic::number::ProposalId;
 

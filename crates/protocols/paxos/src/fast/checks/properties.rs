@@ -8,7 +8,7 @@ use quorate_core::{
 };
 
 use crate::basic::message::short_label;
-use crate::fast::checks::history::History;
+use crate::fast::checks::monitor::Monitor;
 use crate::fast::round::Round;
 use crate::fast::settings::{Recovery, Settings};
 use crate::fast::{FastPaxos, Message, Proposal, Tally};
@@ -65,7 +65,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_core::PropertyMonitor<FastPaxos> for History {
+impl quorate_core::PropertyMonitor<FastPaxos> for Monitor {
     fn observe(
         &mut self,
         observation: &FastPaxosObservation<'_>,
@@ -112,7 +112,7 @@ impl quorate_core::PropertyMonitor<FastPaxos> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// Checks new votes.
     fn check_votes(&self, report: &mut PropertyReport) {
         report.check(NONTRIVIALITY, self.check_nontriviality());

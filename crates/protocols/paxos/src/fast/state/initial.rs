@@ -4,7 +4,7 @@ use quorate_core::initial::DiskLocation::Field;
 use quorate_core::initial::{DiskField, DiskForm, DiskProblem, FieldKind, with_node_ids};
 use quorate_core::{NodeId, Parameters, phrase, text};
 
-use crate::fast::checks::history::History;
+use crate::fast::checks::monitor::Monitor;
 use crate::fast::quorums::Quorums;
 use crate::fast::state::Disk;
 use crate::notation::add_missing_field;
@@ -61,9 +61,9 @@ pub(crate) fn infer_missing_fields(texts: &mut [String]) {
 /// Checks that the initial state is reachable. Returns at most one problem per node.
 pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let quorums = Quorums::new(parameters, disks.len());
-    let history = History::from_disks(disks.iter().map(|disk| Some(*disk)), quorums);
+    let monitor = Monitor::from_disks(disks.iter().map(|disk| Some(*disk)), quorums);
     with_node_ids(disks)
-        .filter_map(|(node, disk)| check_disk(node, disk, disks, quorums, &history))
+        .filter_map(|(node, disk)| check_disk(node, disk, disks, quorums, &monitor))
         .collect()
 }
 
@@ -72,7 +72,7 @@ fn check_disk(
     disk: &Disk,
     disks: &[&Disk],
     quorums: Quorums,
-    history: &History,
+    monitor: &Monitor,
 ) -> Option<DiskProblem> {
     let problem =
         |prefix, text| Some(DiskProblem { node, location: Field(prefix), text, is_warning: false });
@@ -130,7 +130,7 @@ fn check_disk(
                 round = round.number
             ),
         )
-    } else if history.is_safe(&vote) {
+    } else if monitor.is_safe(&vote) {
         None
     } else {
         problem(

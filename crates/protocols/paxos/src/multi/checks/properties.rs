@@ -1,7 +1,7 @@
 //! The properties of Multi-Paxos, named as in *Paxos Made Moderately Complex*: R for replicas, A
-//! for acceptors and C for commanders. [`History`] checks them.
+//! for acceptors and C for commanders. [`Monitor`] checks them.
 //!
-//! [`History`]: crate::multi::checks::history::History
+//! [`Monitor`]: crate::multi::checks::monitor::Monitor
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Parameters, Tick};

@@ -19,7 +19,7 @@ const LAGGING_PINGS_MAX: u8 = 2;
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// Per-server records, indexed by node.
     pub(crate) servers: Vec<ServerRecord>,
     /// Each server's latest completed write, which must survive a restart.
@@ -180,7 +180,7 @@ impl ServerChange {
     }
 }
 
-impl History {
+impl Monitor {
     /// Records a client request.
     pub(crate) fn record_request(&mut self, command: &Command, context: &[u64]) {
         let client = ClientRecord {

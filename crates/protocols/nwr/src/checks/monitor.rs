@@ -24,7 +24,7 @@ use crate::state::version::{Version, Versions};
 
 /// The state that the monitor accumulates during a run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     rows: SortedMap<Key, RowHistory>,
     /// The latest request of each client.
     invocations: SortedMap<NodeId, Invocation>,
@@ -92,7 +92,7 @@ struct ReadStatistics {
     latest: Option<QuorumPair>,
 }
 
-impl quorate_core::PropertyMonitor<Nwr> for History {
+impl quorate_core::PropertyMonitor<Nwr> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, Nwr>,
@@ -167,7 +167,7 @@ impl quorate_core::PropertyMonitor<Nwr> for History {
     }
 }
 
-impl History {
+impl Monitor {
     fn row(&mut self, row: Key) -> &mut RowHistory {
         self.rows.get_or_insert_with(row, RowHistory::default)
     }

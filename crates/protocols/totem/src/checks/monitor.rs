@@ -17,7 +17,7 @@ type ClusterState<'a> = Cluster<'a, Totem>;
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// Every configuration that a processor has agreed to join or has installed. The key is the
     /// ring ID, packed into a `u64`.
     pub(crate) configurations: SortedMap<u64, Configuration>,
@@ -191,7 +191,7 @@ impl MessageId {
     }
 }
 
-impl History {
+impl Monitor {
     /// Records a processor start or restart.
     pub(crate) fn record_start(&mut self, node: NodeId) {
         *self.processor_mut(node) = ProcessorRecord::default();

@@ -20,7 +20,7 @@ type View<'a> = Cluster<'a, AntiEntropy>;
 
 /// The monitor's state for one run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     sites: SharedVec<SiteSnapshot>,
     /// The newest version of each key across all sites. The cluster has converged when every site
     /// has these items.
@@ -69,7 +69,7 @@ struct SiteSnapshot {
     persisted: u32,
     /// A hash of the site's durable items.
     durable_hash: Option<u64>,
-    /// True if the site is missing at least one item in [`History::target`].
+    /// True if the site is missing at least one item in [`Monitor::target`].
     is_behind_target: bool,
     /// True if the site has the most recent client update.
     has_latest: Unhashed<bool>,
@@ -113,7 +113,7 @@ struct Propagation {
     max_delay: u64,
 }
 
-impl quorate_core::PropertyMonitor<AntiEntropy> for History {
+impl quorate_core::PropertyMonitor<AntiEntropy> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, AntiEntropy>,
@@ -222,7 +222,7 @@ impl quorate_core::PropertyMonitor<AntiEntropy> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// The most recent client update.
     pub(crate) fn latest_update(&self) -> Option<&Item> {
         self.latest_propagation.as_ref().map(|latest| &latest.item)
@@ -488,7 +488,7 @@ impl History {
 
 // ---- Liveness
 
-impl History {
+impl Monitor {
     fn track_convergence(&mut self, report: &mut PropertyReport) {
         if self.is_pending {
             if self.lagging_sites == 0 {

@@ -18,7 +18,7 @@ use crate::state::{Disk, Entry, EntryId, Payload, Raft, Role};
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// The last observed state of each server, by server index.
     pub(crate) servers: Vec<ServerRecord>,
     /// The leader elected in each term.
@@ -220,7 +220,7 @@ pub(crate) struct ReadRecord {
     pub(crate) commit_index_at_start: u64,
 }
 
-impl History {
+impl Monitor {
     /// Records granted pre-votes and TimeoutNow messages.
     pub(crate) fn record_sent(&mut self, from: NodeId, to: NodeId, message: &Message) {
         if let Message::PreVoteResponse(VoteReply { term, vote_granted: true, .. }) = message {

@@ -25,7 +25,7 @@ type Servers<'a> = Cluster<'a, MultiPaxos>;
 
 /// The state needed to check the properties.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// One record per server, by index.
     servers: Vec<ServerRecord>,
     /// One record per slot, starting at slot 1.
@@ -86,7 +86,7 @@ struct Tally {
     voters: NodeSet,
 }
 
-impl quorate_core::PropertyMonitor<MultiPaxos> for History {
+impl quorate_core::PropertyMonitor<MultiPaxos> for Monitor {
     fn observe(
         &mut self,
         observation: &Observation<'_, MultiPaxos>,
@@ -151,7 +151,7 @@ impl quorate_core::PropertyMonitor<MultiPaxos> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// Records a client response. Returns a violation if it is a stale read.
     fn record_response(
         &mut self,

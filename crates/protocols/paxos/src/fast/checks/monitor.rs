@@ -1,7 +1,7 @@
 //! The monitor, which records all promises, votes and learned values in a run.
 //!
-//! The monitor's state survives crashes, and the protocol never reads it. [`History::record`]
-//! processes one observation and stores the resulting changes in [`History::changes`].
+//! The monitor's state survives crashes, and the protocol never reads it. [`Monitor::record`]
+//! processes one observation and stores the resulting changes in [`Monitor::changes`].
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use quorate_core::{
     Cluster, Command, NodeId, NodeSet, Observation, SortedMap, StableHash, Unhashed,
 };
 
-use crate::basic::checks::history::RequestedCommands;
+use crate::basic::checks::monitor::RequestedCommands;
 use crate::fast::message::{Message, Proposal};
 use crate::fast::quorums::Quorums;
 use crate::fast::round::Round;
@@ -33,7 +33,7 @@ pub struct Changes {
 
 /// The monitor state for one run.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// The changes made by the latest observation.
     pub changes: Unhashed<Changes>,
     /// All votes.
@@ -89,7 +89,7 @@ impl Votes {
     }
 }
 
-impl History {
+impl Monitor {
     /// Initializes the monitor from all disks, in node order, without validating their contents.
     pub(crate) fn from_disks<'a>(
         disks: impl Iterator<Item = Option<&'a Disk>>,

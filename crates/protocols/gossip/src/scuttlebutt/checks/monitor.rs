@@ -23,7 +23,7 @@ type View<'a> = Cluster<'a, Scuttlebutt>;
 
 /// The monitor's state for one run.
 #[derive(Clone, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     participants: SharedVec<Participant>,
     /// The convergence target: for each participant, the generation and version that all replicas
     /// of its state must reach.
@@ -93,7 +93,7 @@ impl Participant {
     }
 }
 
-impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
+impl quorate_core::PropertyMonitor<Scuttlebutt> for Monitor {
     fn rounds(&self, parameters: &Parameters) -> Option<Rounds> {
         Some(rounds(parameters))
     }
@@ -197,7 +197,7 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
     }
 }
 
-impl History {
+impl Monitor {
     /// Checks that the total write quota received never exceeds the total sent.
     fn check_rates(&mut self, node: NodeId, holder: &Scuttlebutt, report: &mut PropertyReport) {
         let Some(snapshot) = self.participants.get_mut(node.index()) else { return };
@@ -381,7 +381,7 @@ pub(crate) fn is_active(node: NodeId, cluster: &View<'_>) -> bool {
         && cluster.volatile(node).is_some_and(|participant| !participant.has_left())
 }
 
-impl History {
+impl Monitor {
     /// Tracks convergence. Clients may write forever, so the monitor takes a snapshot of the
     /// current versions, waits until every participant reaches them, and then takes a new snapshot.
     ///

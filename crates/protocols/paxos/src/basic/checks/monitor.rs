@@ -1,7 +1,7 @@
 //! The monitor, which records all promises, proposals, votes and learned values in a run.
 //!
-//! The monitor's state survives crashes, and the protocol never reads it. [`History::record`]
-//! processes one observation and stores the resulting changes in [`History::changes`]. The property
+//! The monitor's state survives crashes, and the protocol never reads it. [`Monitor::record`]
+//! processes one observation and stores the resulting changes in [`Monitor::changes`]. The property
 //! checks examine only those changes, unless a disk lost data.
 
 use std::rc::Rc;
@@ -57,7 +57,7 @@ pub struct Changes {
 
 /// The monitor state for one run.
 #[derive(Clone, Debug, Default, StableHash)]
-pub struct History {
+pub struct Monitor {
     /// The changes made by the latest observation.
     pub changes: Unhashed<Changes>,
     /// All votes.
@@ -159,7 +159,7 @@ pub fn acceptor_mask(acceptor: NodeId) -> AcceptorMask {
     1_u64.checked_shl(acceptor.index() as u32).unwrap_or(0)
 }
 
-impl History {
+impl Monitor {
     /// Returns the role assignment at the start of the run.
     #[must_use]
     pub fn layout(&self) -> RoleLayout {
