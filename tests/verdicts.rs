@@ -19,15 +19,15 @@ const GOLDEN: &str = include_str!("goldens/verdicts.txt");
 const KEY_VALUE_HISTORIES: [(&str, &str); 3] = [
     (
         "one client",
-        include_str!("../crates/verify/history-checker/tests/histories/kv-1-client-ok.txt"),
+        include_str!("../crates/engine/history-checker/tests/histories/kv-1-client-ok.txt"),
     ),
     (
         "one client, wrong",
-        include_str!("../crates/verify/history-checker/tests/histories/kv-1-client-bad.txt"),
+        include_str!("../crates/engine/history-checker/tests/histories/kv-1-client-bad.txt"),
     ),
     (
         "ten clients",
-        include_str!("../crates/verify/history-checker/tests/histories/kv-10-clients-ok.txt"),
+        include_str!("../crates/engine/history-checker/tests/histories/kv-10-clients-ok.txt"),
     ),
 ];
 /// The number of random runs per protocol.
