@@ -284,6 +284,7 @@ pub(crate) fn meta(
         admin_commands: crate::inputs::leak_commands(declarations),
         roles: roles.leak(),
         rules: rules(declarations),
+        defining_rules: &[],
         bugs: bugs(declarations, plan),
         metrics: &[],
         sources: &[],

@@ -90,8 +90,6 @@ pub struct Rounds {
     pub arrivals: &'static [&'static RuleInfo],
     /// Given the sentences of a start and of an arrival, true if the arrival brings that update.
     pub brings: fn(&Text, &Text) -> bool,
-    /// A further rule that the sentence of a round stands for.
-    pub implied: &'static RuleInfo,
     /// The rules by which a node loses updates that it has stored.
     pub resets: &'static [&'static RuleInfo],
 }

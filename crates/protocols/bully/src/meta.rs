@@ -38,6 +38,7 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::ELECTING, &view::WAITING, &view::FOLLOWING, &view::COORDINATOR],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[
         Metric {

@@ -58,6 +58,7 @@ pub(crate) const fn shared_meta(
         admin_commands: &[],
         roles: &[],
         rules: &[],
+        defining_rules: &[],
         bugs: &[],
         metrics: METRICS,
         sources: &[],

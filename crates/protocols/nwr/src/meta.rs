@@ -37,6 +37,7 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::NODE, &view::COORDINATOR, &view::FALLBACK],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[
         Metric { id: "stale", label: phrase!("Stale reads"), unit: MetricUnit::Fraction },

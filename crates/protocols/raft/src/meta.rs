@@ -107,6 +107,7 @@ pub(crate) static META: Meta = Meta {
         &view::NON_MEMBER,
     ],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -71,6 +71,7 @@ pub(crate) static META: Meta = Meta {
     ],
     roles: &[&view::OPERATIONAL, &view::GATHER, &view::COMMIT, &view::RECOVERY, &view::LEFT],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -38,6 +38,7 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::LOOKING, &view::FOLLOWING, &view::OBSERVING, &view::LEADING, &view::PREPARING],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -57,6 +57,7 @@ pub(crate) const fn model_meta(
         admin_commands: &[],
         roles: ROLES,
         rules: &[],
+        defining_rules: &[],
         bugs: &[],
         metrics: &[],
         sources,

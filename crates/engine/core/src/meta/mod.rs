@@ -67,6 +67,9 @@ pub struct Meta {
     pub roles: &'static [&'static Role],
     /// The protocol rules that handlers cite to explain events.
     pub rules: &'static [&'static RuleInfo],
+    /// The rules that define the protocol. A new run in free play applies each of them, and guided
+    /// playback narrates them before it goes quiet, even those that are minor.
+    pub defining_rules: &'static [&'static RuleInfo],
     /// The injectable bugs, each of which disables one rule. Append-only.
     pub bugs: &'static [Bug],
     /// The metrics that the protocol reports during a run.

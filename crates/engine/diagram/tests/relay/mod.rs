@@ -67,6 +67,7 @@ static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&LEADER_ROLE, &FOLLOWER_ROLE],
     rules: &[TAKES_OVER.info()],
+    defining_rules: &[],
     bugs: &[],
     metrics: &[],
     sources: &[],

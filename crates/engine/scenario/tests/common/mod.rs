@@ -78,6 +78,7 @@ static META: Meta = Meta {
     ],
     roles: &[&ROLE],
     rules: &[],
+    defining_rules: &[],
     bugs: &[
         Bug {
             id: "s1",

@@ -41,6 +41,7 @@ pub(crate) const META: Meta = Meta {
     admin_commands: &[],
     roles: &[&RUNNING_ROLE],
     rules: &[],
+    defining_rules: &[],
     bugs: &[],
     metrics: &[],
     sources: &[],

@@ -40,6 +40,7 @@ pub static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&store::EMPTY, &view::SENDING, &store::IDLE],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[
         Metric {

@@ -40,6 +40,7 @@ pub static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::SUSCEPTIBLE, &view::INFECTIVE, &view::REMOVED],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: METRICS,
     sources: &[

@@ -49,6 +49,7 @@ pub static META: Meta = Meta {
         &view::DOWN,
     ],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -46,6 +46,7 @@ pub static META: Meta = Meta {
         &view::LEARNED,
     ],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

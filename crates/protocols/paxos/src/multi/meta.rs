@@ -63,6 +63,7 @@ pub(crate) static META: Meta = Meta {
         &view::PRE_CANDIDATE,
     ],
     rules: rules::RULES,
+    defining_rules: &[],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -139,7 +139,7 @@ impl Spreads {
                 log.promote(event.number, Prominence::Repeated);
             }
         }
-        sentences.retain(|sentence| !is_arrival(sentence) && sentence.id != rounds.implied.id);
+        sentences.retain(|sentence| !is_arrival(sentence));
     }
 
     /// Adds the current count to a round's line. Once the event `next` has started another beat,

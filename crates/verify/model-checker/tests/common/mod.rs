@@ -34,6 +34,7 @@ pub(crate) const BASE_META: Meta = Meta {
     admin_commands: &[],
     roles: &[&ROLE],
     rules: &[],
+    defining_rules: &[],
     bugs: &[],
     metrics: &[],
     sources: &[],

@@ -42,7 +42,6 @@ impl Propagation for Monitor {
             start: rules::TAKES_UPDATE.info(),
             arrivals: ARRIVALS,
             brings: Rounds::names_same_update,
-            implied: rules::LOSES_INTEREST.info(),
             resets: &[],
         })
     }

@@ -19,7 +19,6 @@ pub(crate) fn rounds(parameters: &Parameters) -> Rounds {
         start: rules::WRITES.info(),
         arrivals: ARRIVALS,
         brings,
-        implied: rules::FINDS.info(),
         resets: RESETS,
     }
 }
