@@ -50,6 +50,7 @@ shortcuts! {
             phrase!("Jump to the previous or next important event");
         Slower [key("-")] = phrase!("Decrease the playback speed");
         Faster [key("+"), key("=")] = phrase!("Increase the playback speed");
+        Write [key("w")] = phrase!("Send a write in free play");
         CutTool [key("c")] = phrase!("Switch to the Partition tool, which cuts links");
         TogglePartition [key("m"), key(" ").with_shift()] =
             phrase!("Add the selected node to the group to partition, or remove it");

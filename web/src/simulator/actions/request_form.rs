@@ -147,6 +147,15 @@ pub(crate) fn next_value(session: &Session) -> i64 {
     latest.map_or(FIRST_VALUE, |value| value.rem_euclid(9) + 1)
 }
 
+/// The request that the form sends by default, if the run takes requests.
+pub(crate) fn next_write(session: &Session) -> Option<Action> {
+    if !offers_requests(session, None) || session.world().clients().is_empty() {
+        return None;
+    }
+    let operation = Operation::Set { key: Key::X, value: next_value(session) };
+    Some(Action::Request { client: NodeId::client(0), to: None, operation })
+}
+
 /// Lets the user compose and send a client request.
 #[component]
 pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {

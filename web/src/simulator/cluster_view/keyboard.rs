@@ -14,6 +14,7 @@ use super::pointer::ClusterViewInput;
 use super::swap::menu_anchor;
 use crate::platform::browser::{self, has_pointer_focus, is_typing};
 use crate::shortcuts::{self, Shortcut, SimulatorKey, ViewKey};
+use crate::simulator::actions::next_write;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
 
@@ -132,6 +133,15 @@ pub(crate) fn handle_shortcut(
         SimulatorKey::PreviousMark => sim.send(Command::PauseAt(Target::PreviousMark)),
         SimulatorKey::Faster => sim.set_pace(sim.player(Player::pace).faster()),
         SimulatorKey::Slower => sim.set_pace(sim.player(Player::pace).slower()),
+        SimulatorKey::Write => {
+            let Some(write) = sim.session.read(next_write).filter(|_| sim.is_free_play()) else {
+                return false;
+            };
+            // A key that is held down would queue dozens of writes.
+            if !event.repeat() {
+                sim.session.act(write);
+            }
+        }
         SimulatorKey::CutTool if sim.allows(ActionKind::Cut) => {
             sim.app.dispatch(AppAction::SetTool(Tool::Cut));
         }

@@ -12,7 +12,7 @@ use yew::{Callback, Html, MouseEvent, TargetCast, component, html, use_effect_wi
 
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
-use crate::shortcuts::{GeneralKey, Shortcut};
+use crate::shortcuts::{GeneralKey, Shortcut, SimulatorKey};
 use crate::simulator::actions::{crash_leader, crash_leader_label, offers_requests};
 use crate::simulator::cluster_view::{
     DEFAULT_MENU_POSITION, has_command_toolbar, has_declared_commands, main_view_position,
@@ -266,8 +266,11 @@ fn menu_button(sim: &SimulatorContext, target: MenuTarget) -> Html {
     } else {
         (None, "dialog", Icon::Request, phrase!("Request"))
     };
+    let has_key = matches!(target, MenuTarget::Request(_)) && sim.is_free_play();
+    let title =
+        has_key.then(|| SimulatorKey::Write.tooltip(phrase!("Send a write"), sim.language()));
     html! {
-        <button type="button" class="button tool" {id} aria-haspopup={popup}
+        <button type="button" class="button tool" {id} {title} aria-haspopup={popup}
             aria-expanded={is_open.to_string()} {onclick}>
             { icon(symbol) }<span>{ sim.tr(label) }</span>
         </button>
