@@ -52,7 +52,8 @@ pub(crate) fn Timeline() -> Html {
                 <SpeedControl />
                 <FollowsClock><Scrubber /></FollowsClock>
                 <div class="run-position">
-                    <output class="clock" aria-label={tr!(sim, "Current time")}>
+                    <output class="clock" aria-live="off"
+                        aria-label={tr!(sim, "Current time")}>
                         <Clock />
                     </output>
                     if sim.session.read(|session| session.timeline().branches().len() > 1) {
