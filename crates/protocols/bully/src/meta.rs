@@ -38,7 +38,7 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::ELECTING, &view::WAITING, &view::FOLLOWING, &view::COORDINATOR],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::HOLDS_ELECTION.info(), rules::ANSWERS.info(), rules::LEADS.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric {

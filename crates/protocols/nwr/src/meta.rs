@@ -37,7 +37,7 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::NODE, &view::COORDINATOR, &view::FALLBACK],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::WRITES.info(), rules::ACKNOWLEDGES.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric { id: "stale", label: phrase!("Stale reads"), unit: MetricUnit::Fraction },

@@ -107,7 +107,14 @@ pub(crate) static META: Meta = Meta {
         &view::NON_MEMBER,
     ],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::STARTS_ELECTION.info(),
+        rules::GRANTS_VOTE.info(),
+        rules::WINS_ELECTION.info(),
+        rules::APPENDS_FOR_CLIENT.info(),
+        rules::TAKES_ENTRIES.info(),
+        rules::COMMITS.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

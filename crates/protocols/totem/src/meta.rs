@@ -71,7 +71,12 @@ pub(crate) static META: Meta = Meta {
     ],
     roles: &[&view::OPERATIONAL, &view::GATHER, &view::COMMIT, &view::RECOVERY, &view::LEFT],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::PROPOSES_RING.info(),
+        rules::INSTALLS.info(),
+        rules::SENDS.info(),
+        rules::DELIVERS_SAFE.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

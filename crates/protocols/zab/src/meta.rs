@@ -38,7 +38,13 @@ pub(crate) static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::LOOKING, &view::FOLLOWING, &view::OBSERVING, &view::LEADING, &view::PREPARING],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::PROPOSES_EPOCH.info(),
+        rules::HAS_HISTORY.info(),
+        rules::LEADS.info(),
+        rules::PROPOSES.info(),
+        rules::COMMITS.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -134,7 +134,7 @@ impl Take {
         }
         let is_past_end = player.session(RunSide::First).clock() > self.end;
         // Once nothing new is ahead, the outcome ends the animation early.
-        self.is_ending = is_past_end || player.outcome(RunSide::First).is_some();
+        self.is_ending = is_past_end || player.has_narration_ended();
         if is_past_end || self.is_ending && self.figure.view == View::SpaceTime {
             player.start_at(self.end);
         }

@@ -93,16 +93,39 @@ impl Pace {
         Self { end: ticks.end, segments: segments_at(tempo, flights, ticks, hop as f64) }
     }
 
-    /// Slows the period down toward `minimum_ms`, as far as `limit_ms` allows for each part. Its
-    /// arguments are the part's ticks and present duration.
-    pub fn stretch(&mut self, minimum_ms: f64, limit_ms: &dyn Fn(&Range<Tick>, f64) -> f64) {
-        let missing_ms = minimum_ms - self.duration_ms();
+    /// Slows the period before `until` down toward `minimum_ms`, as far as `limit_ms` allows for
+    /// each part. Its arguments are the part's ticks and present duration.
+    pub fn stretch(
+        &mut self,
+        minimum_ms: f64,
+        until: Tick,
+        limit_ms: &dyn Fn(&Range<Tick>, f64) -> f64,
+    ) {
+        let missing_ms = minimum_ms - self.elapsed_at(until);
+        let count = self.split_at(until);
+        let segments = &mut self.segments[..count];
         let slack = |it: &Segment| (limit_ms(&it.ticks, it.duration_ms) - it.duration_ms).max(0.0);
-        let slack_ms: f64 = self.segments.iter().map(slack).sum();
+        let slack_ms: f64 = segments.iter().map(slack).sum();
         if missing_ms > 0.0 && slack_ms > 0.0 {
             let share = (missing_ms / slack_ms).min(1.0);
-            self.segments.iter_mut().for_each(|it| it.duration_ms += share * slack(it));
+            for segment in segments {
+                segment.duration_ms += share * slack(segment);
+            }
         }
+    }
+
+    /// Makes `tick` a boundary without changing any speed. Returns the number of earlier segments.
+    fn split_at(&mut self, tick: Tick) -> usize {
+        let count = self.segments.partition_point(|it| it.ticks.start < tick);
+        if let Some(head) = self.segments[..count].last_mut().filter(|it| tick < it.ticks.end) {
+            let ticks = tick..head.ticks.end;
+            let duration_ms = head.duration_ms * length(&ticks) / length(&head.ticks);
+            head.ticks.end = tick;
+            head.duration_ms -= duration_ms;
+            let tail = Segment { ticks, duration_ms, is_skipped: head.is_skipped };
+            self.segments.insert(count, tail);
+        }
+        count
     }
 
     /// The inverse of the speed after this much real time.

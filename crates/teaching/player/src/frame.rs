@@ -57,8 +57,9 @@ pub enum PauseReason {
 /// The parts of the state whose change is a [`Change::Status`].
 #[derive(PartialEq)]
 struct Status {
-    /// For each run, its first violation and the number of sentences shown.
-    runs: [(Option<ViolationSite>, usize); 2],
+    /// For each run, its first violation, the number of sentences shown, and whether the latest is
+    /// outdated.
+    runs: [(Option<ViolationSite>, usize, bool); 2],
     lull: Option<Lull>,
     has_ended: bool,
     can_guide: bool,
@@ -186,9 +187,12 @@ impl Player {
 
     fn status(&self) -> Status {
         let [first, second] = self.violations();
-        let sentences = |side| self.session(side).sentences_shown();
+        let run = |violation, side| {
+            let session = self.session(side);
+            (violation, session.sentences_shown(), session.is_sentence_outdated())
+        };
         Status {
-            runs: [(first, sentences(RunSide::First)), (second, sentences(RunSide::Second))],
+            runs: [run(first, RunSide::First), run(second, RunSide::Second)],
             lull: self.lull(),
             has_ended: self.guide.has_ended(),
             can_guide: self.can_guide(),

@@ -62,21 +62,40 @@ impl Player {
         self.has_narration_ended() && self.sessions().all(Session::has_only_routine_messages)
     }
 
-    /// The state of a cluster, once guided playback has nothing more to say.
+    /// The state of a cluster, once guided playback has nothing more to say, or while its latest
+    /// sentence is past.
     #[must_use]
     pub fn outcome(&self, side: RunSide) -> Option<ClusterOutcome> {
-        if !self.has_narration_ended() {
+        let has_ended = self.has_narration_ended();
+        if !has_ended && !self.lacks_headline(side) {
             return None;
         }
         let describe = |world: &_| ClusterOutcome::new(world, self.settings.language);
-        Some(self.session(side).read_checked_world(describe))
+        let mut outcome = self.session(side).read_checked_world(describe);
+        // The next sentence would take the button away before the user could press it.
+        if !has_ended && self.is_playing {
+            outcome.next = None;
+        }
+        Some(outcome)
+    }
+
+    fn lacks_headline(&self, side: RunSide) -> bool {
+        // In a lesson or an exercise, the outcome would give the answer away.
+        if matches!(self.mode(), Mode::Lesson | Mode::Exercise) {
+            return false;
+        }
+        if self.is_playing && self.was_guided_here() && self.guide.has_brief_vacancy() {
+            return false;
+        }
+        self.session(side).narration(self.is_playing).last().is_some_and(|line| line.is_past)
     }
 
     /// An outcome that the user should not have to wait for: the cluster is stuck, or message loss
     /// may delay it without end. It accompanies the narration until [`Self::outcome`] takes over.
     #[must_use]
     pub fn warning(&self, side: RunSide) -> Option<ClusterOutcome> {
-        if self.has_narration_ended() || !self.can_guide() || self.is_seeking() {
+        let has_outcome = self.has_narration_ended() || self.lacks_headline(side);
+        if has_outcome || !self.can_guide() || self.is_seeking() {
             return None;
         }
         self.session(side).read_checked_world(|world| {
@@ -90,7 +109,7 @@ impl Player {
         })
     }
 
-    /// The outcome or, until there is one, the latest sentence.
+    /// The outcome if it leads, or else the latest sentence. A past sentence is never the headline.
     #[must_use]
     pub fn headline(&self, side: RunSide) -> Option<String> {
         let language = self.settings.language;
@@ -100,7 +119,9 @@ impl Player {
         }
     }
 
-    fn has_narration_ended(&self) -> bool {
+    /// True once guided playback has nothing more to say.
+    #[must_use]
+    pub fn has_narration_ended(&self) -> bool {
         self.guide.has_ended() && self.was_guided_here() && self.can_guide()
     }
 
@@ -200,10 +221,11 @@ mod tests {
         let has_ended = (0..1_000).any(|_| {
             assert!(!player.is_routine());
             player.advance_guided(100.0, &|| true);
-            player.outcome(RunSide::First).is_some()
+            player.has_narration_ended()
         });
         let write = player.first.world().clients()[0].operations().last().copied();
         assert!(has_ended && write.is_some_and(|it| it.returned.is_some()));
+        assert!(player.outcome(RunSide::First).is_some());
         let player = player.with_exercise(0);
         assert!(!player.can_guide() && player.outcome(RunSide::First).is_none());
     }

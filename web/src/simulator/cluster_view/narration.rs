@@ -2,7 +2,7 @@
 
 use quorate_core::{Text, phrase};
 use quorate_player::{Line, Lull, Player};
-use yew::{Html, component, html, use_node_ref};
+use yew::{Html, classes, component, html, use_node_ref};
 
 use super::outcome;
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -21,8 +21,8 @@ pub(crate) fn Narration() -> Html {
     html! { <div class="narration"><Sentences /></div> }
 }
 
-/// Shows the last three sentences. A warning takes the place of the oldest. Once nothing new is
-/// ahead, the last one is the outcome.
+/// Shows the last three sentences. A warning takes the place of the oldest. The last one is the
+/// outcome once nothing new is ahead, or while the latest sentence is past.
 #[component]
 pub(crate) fn Sentences() -> Html {
     let sim = use_simulator();
@@ -72,7 +72,7 @@ pub(crate) fn Sentences() -> Html {
 fn sentence(sim: &SimulatorContext, line: &Line, is_latest: bool) -> Html {
     let badge = |text: &Text| html! { <>{ " " }<small>{ text.render(sim.language()) }</small></> };
     html! {
-        <p class={line.is_own.then_some("is-own")}>
+        <p class={classes!(line.is_own.then_some("is-own"), line.is_past.then_some("is-past"))}>
             <span>{ line.text.render(sim.language()) }</span>
             { for line.badges.iter().map(badge) }
             if is_latest && !line.source.is_empty() && !sim.app.shows_home() {

@@ -1,4 +1,4 @@
-//! The outcome that takes the headline once nothing new is ahead, and its one action.
+//! The outcome that takes the headline when no sentence is current, and its one action.
 
 use quorate_core::tr;
 use quorate_player::{ClusterOutcome, Command, NextAction, OutcomeKind};

@@ -52,11 +52,15 @@ pub(crate) fn Announcer() -> Html {
         let sentence = session.read(|it| {
             if session.mode() == Mode::Lesson { None } else { it.narration(*playing).pop() }
         });
+        // Playback must announce every sentence, but a seek only what is true where it ends.
+        let sentence = sentence.filter(|line| *playing || !line.is_past);
         let key = sentence.as_ref().map(|line| (line.event, line.text));
         let is_new = announcer_state.sentence.replace(key) != key;
         let mut announced = announcer_state.outcomes.borrow_mut();
         let outcome = session
-            .player(|it| it.outcome(session.side()))
+            .player(|it| {
+                it.outcome(session.side()).filter(|_| !playing || it.has_narration_ended())
+            })
             .filter(|it| !announced.contains(&it.kind));
         let warning = session.player(|it| it.warning(session.side()));
         let kind = warning.as_ref().map(|it| it.kind);

@@ -19,6 +19,11 @@ pub(super) static META: Meta = Meta {
     rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
         rules::RULES,
     ),
+    defining_rules: &[
+        crate::presentation::rules::VOTES_YES.info(),
+        rules::ACCEPTS_VOTE.info(),
+        rules::DECIDES.info(),
+    ],
     bugs: bugs::BUGS,
     sources: &[GRAY_LAMPORT, "PaxosCommit.tla, in the TLA+ examples", BERNSTEIN_ET_AL],
     ..shared_meta(

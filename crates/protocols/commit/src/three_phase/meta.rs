@@ -28,6 +28,11 @@ pub(super) static META: Meta = Meta {
     rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
         rules::RULES,
     ),
+    defining_rules: &[
+        crate::presentation::rules::VOTES_YES.info(),
+        rules::PRECOMMITS.info(),
+        rules::DECIDES.info(),
+    ],
     bugs: bugs::BUGS,
     sources: &[
         "Skeen: Nonblocking Commit Protocols, 1981",

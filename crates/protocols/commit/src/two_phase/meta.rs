@@ -39,6 +39,7 @@ pub(super) static META: Meta = Meta {
     rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
         rules::RULES,
     ),
+    defining_rules: &[crate::presentation::rules::VOTES_YES.info(), rules::COMMITS.info()],
     bugs: bugs::BUGS,
     sources: &[BERNSTEIN_ET_AL, GRAY_LAMPORT, "TCommit.tla and TwoPhase.tla, in the TLA+ examples"],
     ..shared_meta(

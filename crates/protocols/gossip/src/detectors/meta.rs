@@ -46,7 +46,7 @@ pub static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::NO_SUSPECTS, &view::SUSPECTING, &view::FAILURE_DETECTED, &view::ISOLATED],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::HEARS.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric { id: "detection", label: phrase!("Detection time (s)"), unit: MetricUnit::Number },

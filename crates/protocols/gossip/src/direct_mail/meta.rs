@@ -40,7 +40,7 @@ pub static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&store::EMPTY, &view::SENDING, &store::IDLE],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::MAILS.info(), rules::LEARNS.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric {

@@ -40,7 +40,7 @@ pub static META: Meta = Meta {
     admin_commands: &[],
     roles: &[&view::SUSCEPTIBLE, &view::INFECTIVE, &view::REMOVED],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::LEARNS.info(), rules::LOSES_INTEREST.info()],
     bugs: bugs::BUGS,
     metrics: METRICS,
     sources: &[

@@ -54,7 +54,7 @@ pub static META: Meta = Meta {
     ],
     roles: &[&view::UP_TO_DATE, &view::BEHIND, &view::ISOLATED, &view::LEFT],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::FINDS.info(), rules::LEARNS.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric { id: "stale", label: phrase!("Stale keys"), unit: MetricUnit::Number },

@@ -59,7 +59,7 @@ pub static META: Meta = Meta {
     ],
     roles: &[&view::MEMBER, &view::SUSPECTING, &view::ISOLATED, &view::LEFT],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[rules::PINGS.info(), rules::IS_ANSWERED.info()],
     bugs: bugs::BUGS,
     metrics: &[
         Metric { id: "failed", label: phrase!("Probe failure rate"), unit: MetricUnit::Fraction },

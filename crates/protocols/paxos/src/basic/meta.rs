@@ -49,7 +49,12 @@ pub static META: Meta = Meta {
         &view::DOWN,
     ],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::PREPARES.info(),
+        rules::PROMISES.info(),
+        rules::ACCEPTS.info(),
+        rules::CHOSEN.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -46,7 +46,11 @@ pub static META: Meta = Meta {
         &view::LEARNED,
     ],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::OPENS.info(),
+        rules::VOTES_FOR_FIRST.info(),
+        rules::CHOSEN_FAST.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

@@ -63,7 +63,14 @@ pub(crate) static META: Meta = Meta {
         &view::PRE_CANDIDATE,
     ],
     rules: rules::RULES,
-    defining_rules: &[],
+    defining_rules: &[
+        rules::PREPARES.info(),
+        rules::PROMISES.info(),
+        rules::LEADS.info(),
+        rules::PROPOSES.info(),
+        rules::ACCEPTS.info(),
+        rules::CHOSEN.info(),
+    ],
     bugs: bugs::BUGS,
     metrics: &[],
     sources: &[

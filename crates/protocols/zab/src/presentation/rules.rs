@@ -36,7 +36,7 @@ quorate_core::rules! {
     PROPOSES_EPOCH(node, epoch) from "Zab, Phase 1" =
         "{node} proposes epoch {epoch}, higher than any its quorum has accepted";
     ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" is vote =
-        "{node} accepts epoch {epoch} from {leader} and will reject any lower epoch";
+        "{node} accepts epoch {epoch} from {leader} and now rejects lower ones";
     REFUSES_OLD_EPOCH(node, epoch, accepted) from "Zab, Phase 1" =
         "{node} rejects epoch {epoch} because it has already accepted epoch {accepted}";
     REFUSES_WHO_IS_AHEAD(node, from) from "Leader.java, waitForEpochAck" =
@@ -45,7 +45,7 @@ quorate_core::rules! {
     ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" is adoption =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}";
     SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
-        "{node} sends an empty DIFF to {learner}, which is already up to date";
+        "{node} sends an empty DIFF: {learner} is up to date";
     SENDS_DIFF(node, learner, count) from "LearnerHandler.java, syncFollower" =
         "{node} sends {learner} a DIFF with {count} missing transaction"
         | "{node} sends {learner} a DIFF with {count} missing transactions";

@@ -5,6 +5,7 @@ use quorate_simulator::Group;
 
 use super::log::{EventLog, Owner, Prominence, Trigger};
 use super::sentence::{Kind, Sentence};
+use super::writes;
 
 /// Nodes that apply one rule within this many hops of each other share a sentence.
 const JOIN_HOPS: Tick = 2;
@@ -31,6 +32,8 @@ pub struct Line {
     pub source: &'static str,
     /// True if the event serves the user's request.
     pub is_own: bool,
+    /// True if the sentence no longer describes its node, so it cannot be the headline.
+    pub is_past: bool,
     /// Notes on the other nodes that did the same, and on the repeats so far.
     pub badges: Vec<Text>,
 }
@@ -39,7 +42,7 @@ impl Line {
     /// Creates a line about a single event.
     #[must_use]
     pub const fn new(event: u64, text: Text, source: &'static str) -> Self {
-        Self { event, text, source, is_own: false, badges: Vec::new() }
+        Self { event, text, source, is_own: false, is_past: false, badges: Vec::new() }
     }
 
     /// Renders the sentence and its badges as plain text.
@@ -60,8 +63,8 @@ struct Member {
 pub(super) struct Beat {
     pub(super) sentence: Sentence,
     members: Vec<Member>,
-    /// The events that repeated the rule later, in order, with their sentences.
-    repeats: Vec<(u64, Text)>,
+    /// The events that repeated the rule later, in order.
+    repeats: Vec<u64>,
     forgotten_repeats: usize,
 }
 
@@ -73,23 +76,13 @@ impl Beat {
         let nodes = &Group::new(
             same.filter_map(|member| member.sentence.node).take(FOLLOWED_NODES_MAX + 1),
         );
-        let repeats = self.repeats.partition_point(|(event, _)| *event <= events);
+        let repeats = self.repeats.partition_point(|event| *event <= events);
         let count = members.count() - nodes.len() + repeats + self.forgotten_repeats;
         let mut badges = Vec::new();
         badges.extend((!nodes.is_empty()).then(|| text!("also {nodes}")));
         badges.extend((count > 0).then(|| text!("+{number} similar", number = count)));
         let Sentence { event, text, source, owner, .. } = self.sentence;
-        Line { event, text, source, is_own: owner.is_user(), badges }
-    }
-
-    /// Like [`Self::line`], but about the latest repeat, if there is one.
-    pub(super) fn latest_line(&self, events: u64) -> Line {
-        let line = self.line(events);
-        let repeats = &self.repeats[..self.repeats.partition_point(|(event, _)| *event <= events)];
-        let Some(&(event, text)) = repeats.last().filter(|_| !line.is_own) else { return line };
-        let members = self.others().filter(|member| member.event <= events).count();
-        let number = members + repeats.len() + self.forgotten_repeats;
-        Line { event, text, badges: vec![text!("+{number} similar")], ..line }
+        Line { event, text, source, is_own: owner.is_user(), is_past: false, badges }
     }
 
     /// The sentences of the nodes that joined the beat, in order.
@@ -109,10 +102,7 @@ impl Beat {
 
     /// True if the beat already speaks for the sentence's node at that instant.
     fn covers(&self, sentence: &Sentence) -> bool {
-        let instant = (sentence.node, sentence.tick);
-        let is_present = (self.sentence.node, self.sentence.tick) == instant
-            || self.others().any(|member| (member.node, member.tick) == instant);
-        is_present && sentence.rank().is_some() && self.sentence.rank() >= sentence.rank()
+        self.sentence.covers(sentence) || self.others().any(|member| member.covers(sentence))
     }
 
     fn includes(&self, node: Option<NodeId>) -> bool {
@@ -149,17 +139,28 @@ impl Beats {
         let expired = self.recent_repeats.partition_point(|(cause, _)| cause.tick < oldest_cause);
         let excess = self.recent_repeats.len().saturating_sub(MEMORY_BEATS);
         self.recent_repeats.drain(..expired.max(excess));
+        if sentence.rule.is_some_and(|rule| rule.is_minor) {
+            return self.add_routine(sentence, hop, log);
+        }
         if self.join(&sentence, hop, log) {
             return;
+        }
+        if let Some(index) = self.beat_of_earlier_write(&sentence) {
+            self.list[index].repeats.push(sentence.event);
+            self.recent_repeats.push((sentence, index));
+            return log.promote(sentence.event, writes::prominence(&sentence, hop, log));
         }
         if let Some(index) = self.repeated_beat(&sentence)
             && !self.is_news_in_contest(&sentence, hop)
         {
-            self.list[index].repeats.push((sentence.event, sentence.text));
+            self.list[index].repeats.push(sentence.event);
             self.recent_repeats.push((sentence, index));
             return log.promote(sentence.event, Prominence::Repeated);
         }
-        if self.memory().any(|(_, beat)| beat.covers(&sentence)) {
+        let mut counted = self.recent_repeats.iter().filter(|(it, _)| it.is_later_write);
+        if self.memory().any(|(_, beat)| beat.covers(&sentence))
+            || counted.any(|(it, _)| it.covers(&sentence))
+        {
             return;
         }
         let mut causes = self.take_causes(&sentence, log);
@@ -176,9 +177,28 @@ impl Beats {
         self.start(sentence, log);
     }
 
+    /// Narrates a defining rule that is routine. It gets one sentence in a run, and its repeats
+    /// stay in the background.
+    fn add_routine(&mut self, sentence: Sentence, hop: Tick, log: &mut EventLog) {
+        if self.memory().any(|(_, beat)| beat.sentence.id == sentence.id) {
+            return;
+        }
+        // An ack must answer the ping that has just been narrated, rather than another one.
+        if let Some(Beat { sentence: last, .. }) = self.list.last()
+            && last.rule.is_some_and(|rule| rule.is_minor)
+            && sentence.tick <= last.tick + CAUSE_HOPS * hop
+            && log.ancestry(sentence.event).all(|entry| entry.number != last.event)
+        {
+            return;
+        }
+        self.start(sentence, log);
+    }
+
     /// Appends a beat. Its event must not precede [`Self::last_event`].
     pub(super) fn start(&mut self, sentence: Sentence, log: &mut EventLog) {
-        log.promote(sentence.event, Prominence::Featured);
+        let is_brief = sentence.is_later_write && sentence.kind == Kind::Intervention;
+        let prominence = if is_brief { Prominence::Followed } else { Prominence::Featured };
+        log.promote(sentence.event, prominence);
         self.recent_repeats.clear();
         let (members, repeats) = (Vec::new(), Vec::new());
         self.list.push(Beat { sentence, members, repeats, forgotten_repeats: 0 });
@@ -190,15 +210,14 @@ impl Beats {
     }
 
     /// The remembered beats and their indexes, latest first.
-    fn memory(&self) -> impl Iterator<Item = (usize, &Beat)> + Clone {
+    pub(super) fn memory(&self) -> impl Iterator<Item = (usize, &Beat)> + Clone {
         self.list.iter().enumerate().rev().take(MEMORY_BEATS)
     }
 
     /// The beats with the sentence's rule and owner since the last intervention, latest first.
     fn precedents(&self, sentence: &Sentence) -> impl Iterator<Item = (usize, &Beat)> + Clone {
         let recent = self.memory().take_while(|(_, beat)| {
-            beat.sentence.kind != Kind::Intervention
-                && beat.sentence.event > sentence.last_direction
+            !beat.sentence.renews_rules() && beat.sentence.event > sentence.last_direction
         });
         recent.filter(|(_, beat)| {
             beat.sentence.owner == sentence.owner && beat.sentence.has_same_rule(sentence)
@@ -313,7 +332,8 @@ impl Beats {
     /// Takes the repeats that led to a new beat. For example, after several failed elections, the
     /// successful one is narrated from its timeout on.
     fn take_causes(&mut self, sentence: &Sentence, log: &EventLog) -> Vec<Sentence> {
-        let repeats = std::mem::take(&mut self.recent_repeats);
+        let mut repeats = std::mem::take(&mut self.recent_repeats);
+        repeats.retain(|(repeat, _)| !repeat.is_later_write);
 
         let mut direct = Vec::new();
         // Each hop can have two events: a disk write and a receipt.
@@ -338,7 +358,7 @@ impl Beats {
                 })
                 && !self.has_joined_since(repeat)
             {
-                self.list[*index].repeats.retain(|(event, _)| *event != repeat.event);
+                self.list[*index].repeats.retain(|event| *event != repeat.event);
                 causes.push(*repeat);
             }
         }
@@ -351,7 +371,7 @@ impl Beats {
         self.recent_repeats.clear();
         for beat in &mut self.list {
             while beat.members.pop_if(|member| member.sentence.event > events).is_some() {}
-            while beat.repeats.pop_if(|(event, _)| *event > events).is_some() {}
+            while beat.repeats.pop_if(|event| *event > events).is_some() {}
         }
     }
 
@@ -361,8 +381,8 @@ impl Beats {
         self.list.drain(..removed);
         self.recent_repeats.clear();
         for beat in &mut self.list {
-            beat.forgotten_repeats += beat.repeats.partition_point(|(event, _)| *event < number);
-            beat.repeats.retain(|(event, _)| *event >= number);
+            beat.forgotten_repeats += beat.repeats.partition_point(|event| *event < number);
+            beat.repeats.retain(|event| *event >= number);
         }
         removed
     }

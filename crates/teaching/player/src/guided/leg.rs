@@ -17,6 +17,10 @@ use quorate_lesson::pace::{FLIGHT_MS, FLIGHTS_MAX, Pace, Tempo, length};
 const NARRATED: Tempo = Tempo { flight_ms: FLIGHT_MS, gap_ms_max: 2_000.0 };
 /// The tempo before a gossip round, whose wait is only a short rest.
 const ROUND: Tempo = Tempo { gap_ms_max: 500.0, ..NARRATED };
+/// The tempo of a later write, which has no sentences to wait for.
+const BRISK: Tempo = Tempo { flight_ms: IDLE.flight_ms, ..ROUND };
+/// An outcome that would be shown for less than this only flashes.
+const VACANCY_MS_MIN: f64 = 1_500.0;
 /// While a sentence is read, its messages are first slowed down by up to this factor.
 const SLOWDOWN: f64 = 2.5;
 /// The longest time for one hop. A slower message seems to hang.
@@ -31,7 +35,7 @@ const IDLE_HOPS: Tick = 4;
 pub(super) enum Goal {
     /// The next beat of the track with this index.
     Beat(usize),
-    /// The arrival of the last featured message, or an action beyond the lookahead.
+    /// The arrival of the last message that playback follows, or an action beyond the lookahead.
     Wait,
     /// Unknown, because the lookahead is still at work. Such a leg lasts for one frame.
     Undecided,
@@ -52,13 +56,15 @@ pub(super) struct Leg {
     pub(super) elapsed_ms: f64,
     /// The time and description of the timeout that leads to the next beat.
     pub(super) timeout: Option<(Tick, Text)>,
-    /// True if the next beat is a gossip round.
-    pub(super) precedes_round: bool,
+    /// True if the waits between messages are too short to announce.
+    pub(super) has_short_gaps: bool,
+    /// See [`super::Guide::has_brief_vacancy`].
+    pub(super) has_brief_vacancy: bool,
 }
 
 struct Motion {
     ticks: Range<Tick>,
-    is_featured: bool,
+    prominence: Prominence,
 }
 
 impl Track<'_> {
@@ -73,7 +79,7 @@ impl Track<'_> {
         let mut add = |id: MessageId, ticks: Range<Tick>, prominence| {
             let moves = ticks.start.max(self.timeline.clock()) < ticks.end;
             if moves && ticks.end != Tick::MAX && id.from != id.to {
-                motions.push(Motion { ticks, is_featured: prominence == Prominence::Featured });
+                motions.push(Motion { ticks, prominence });
             }
         };
         for message in world.in_flight().filter(|message| !message.is_held) {
@@ -135,8 +141,8 @@ fn prepare(tracks: &mut [Track<'_>], hop: Tick, in_budget: &dyn Fn() -> bool) ->
 /// Chooses a goal and an end while no beat is in sight.
 fn quiet_goal(tracks: &mut [Track<'_>], now: Tick, hop: Tick) -> (Goal, Tick) {
     let motions = tracks.iter().flat_map(|track| track.motions(Tick::MAX));
-    let arrivals = motions.filter(|motion| motion.is_featured).map(|motion| motion.ticks.end);
-    if let Some(last_arrival) = arrivals.max() {
+    let followed = motions.filter(|motion| motion.prominence >= Prominence::Followed);
+    if let Some(last_arrival) = followed.map(|motion| motion.ticks.end).max() {
         return (Goal::Wait, last_arrival);
     }
     let next_event = tracks.iter_mut().filter_map(|track| track.timeline.next_tick()).min();
@@ -160,10 +166,11 @@ fn has_deadline(world: &World) -> bool {
     obligations.any(|obligation| obligation.deadline.is_some())
 }
 
-/// Slows a pace down to last `minimum_ms`, where that disturbs the motion least.
+/// Slows a pace down to take `minimum_ms` before it reaches `until`, where that disturbs the motion
+/// least.
 fn allow_reading(
     pace: &mut Pace,
-    minimum_ms: f64,
+    (minimum_ms, until): (f64, Tick),
     featured: &[Range<Tick>],
     motions: &[Motion],
     hop: Tick,
@@ -173,17 +180,34 @@ fn allow_reading(
     let moves = |ticks: &Range<Tick>| motions.iter().any(|it| overlap(&it.ticks, ticks));
     let hops = |ticks: &Range<Tick>| length(ticks) / hop as f64;
     // The sentence's own messages come first. The disk write before them is never slowed down.
-    pace.stretch(minimum_ms, &|ticks, ms| {
+    pace.stretch(minimum_ms, until, &|ticks, ms| {
         if featured.iter().any(|flight| overlap(flight, ticks)) { SLOWDOWN * ms } else { ms }
     });
     // Then the time after their arrival.
-    let arrival = featured.iter().map(|flight| flight.end).max().unwrap_or(0);
-    pace.stretch(minimum_ms, &|ticks, ms| match (ticks.start >= arrival, moves(ticks)) {
+    let departed = featured.iter().filter(|flight| flight.start < until);
+    let arrival = departed.map(|flight| flight.end).max().unwrap_or(0);
+    pace.stretch(minimum_ms, until, &|ticks, ms| match (ticks.start >= arrival, moves(ticks)) {
         (false, _) => ms,
         (true, true) => SLOWDOWN * FLIGHT_MS * hops(ticks),
         (true, false) => minimum_ms,
     });
-    pace.stretch(minimum_ms, &|ticks, ms| if moves(ticks) { CRAWL_MS * hops(ticks) } else { ms });
+    pace.stretch(minimum_ms, until, &|ticks, ms| {
+        if moves(ticks) { CRAWL_MS * hops(ticks) } else { ms }
+    });
+}
+
+/// Chooses the tempo of a leg, and the lowest prominence of the messages that set its speed.
+fn choose_tempo(tracks: &[Track<'_>], goal: Goal, motions: &[Motion]) -> (Tempo, Prominence) {
+    let highest = motions.iter().map(|motion| motion.prominence).max();
+    let precedes_round = |index: usize| {
+        tracks[index].next_beat().is_some_and(|beat| matches!(beat.sentence.kind, Kind::Round(_)))
+    };
+    match goal {
+        Goal::Idle | Goal::Finished => (IDLE, Prominence::Routine),
+        _ if highest == Some(Prominence::Followed) => (BRISK, Prominence::Followed),
+        Goal::Beat(index) if precedes_round(index) => (ROUND, Prominence::Followed),
+        _ => (NARRATED, Prominence::Followed),
+    }
 }
 
 /// Postpones a leg's end by up to `extra` ticks, until no message is in flight.
@@ -240,33 +264,43 @@ impl Leg {
             let (goal, end) = quiet_goal(tracks, now, hop);
             (goal, end, None)
         };
-        let is_idle = matches!(goal, Goal::Idle | Goal::Finished);
-        let mut precedes_round = false;
-        if let Goal::Beat(index) = goal
-            && let Some(beat) = tracks[index].next_beat()
-        {
-            precedes_round = matches!(beat.sentence.kind, Kind::Round(_));
-        }
-        let (tempo, minimum_ms) = match (is_idle, precedes_round) {
-            (true, _) => (IDLE, 0.0),
-            (false, true) => (ROUND, unread_ms),
-            (false, false) => (NARRATED, unread_ms),
-        };
+        let minimum_ms = if matches!(goal, Goal::Idle | Goal::Finished) { 0.0 } else { unread_ms };
+        let expiries = tracks.iter().filter_map(|track| track.narrative.expiry(track.timeline));
+        let expiry = expiries.min();
         let plan = |end| {
             let motions: Vec<_> = tracks.iter().flat_map(|track| track.motions(end)).collect();
-            let featured = motions.iter().filter(|motion| motion.is_featured || is_idle);
-            let flights: Vec<_> = featured.take(FLIGHTS_MAX).map(|it| it.ticks.clone()).collect();
+            let (tempo, lowest) = choose_tempo(tracks, goal, &motions);
+            let followed = motions.iter().filter(|motion| motion.prominence >= lowest);
+            let flights: Vec<_> = followed.take(FLIGHTS_MAX).map(|it| it.ticks.clone()).collect();
             let mut pace = Pace::with_tempo(&flights, now..end, hop, tempo);
-            allow_reading(&mut pace, minimum_ms, &flights, &motions, hop);
-            pace
+            // The sentence should be read before it is outdated.
+            if let Some(expiry) = expiry.filter(|expiry| *expiry < end) {
+                allow_reading(&mut pace, (unread_ms, expiry), &flights, &motions, hop);
+            }
+            allow_reading(&mut pace, (minimum_ms, end), &flights, &motions, hop);
+            (pace, tempo)
         };
-        let mut pace = plan(end);
+        let (mut pace, mut tempo) = plan(end);
         let missing_ms = minimum_ms - pace.duration_ms();
         if missing_ms >= 1.0 && keeps_moving && goal != Goal::Undecided {
             end = overrun(tracks, goal, end, (missing_ms / CRAWL_MS * hop as f64).ceil() as Tick);
-            pace = plan(end);
+            (pace, tempo) = plan(end);
         }
         let duration_ms = pace.duration_ms().max(minimum_ms);
-        Some(Self { goal, pace, end, hop, duration_ms, elapsed_ms: 0.0, timeout, precedes_round })
+        // An outcome that is already shown stays.
+        let vacancy = expiry.filter(|expiry| *expiry > now || unread_ms > 0.0);
+        let has_brief_vacancy = matches!(goal, Goal::Beat(_))
+            && vacancy.is_some_and(|start| duration_ms - pace.elapsed_at(start) < VACANCY_MS_MIN);
+        Some(Self {
+            goal,
+            pace,
+            end,
+            hop,
+            duration_ms,
+            elapsed_ms: 0.0,
+            timeout,
+            has_short_gaps: tempo.gap_ms_max <= ROUND.gap_ms_max,
+            has_brief_vacancy,
+        })
     }
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    Argument, Command, NodeId, Outcome, Phrase, RequestId, Stake, Text, Tick, TimerCode,
+    Argument, Command, NodeId, Outcome, Phrase, RequestId, Stake, Summary, Text, Tick, TimerCode,
 };
 use quorate_simulator::{
     Action, Event, EventKind, LossReason, MessageFault, MessageId, NetworkChange, Packet, World,
@@ -53,6 +53,8 @@ pub enum Prominence {
     Routine,
     /// The message belongs to a rule that is only counted.
     Repeated,
+    /// The message serves a later write of the user, so playback shows it briskly.
+    Followed,
     /// A narrated event sends or receives the message, so playback slows down for it.
     Featured,
 }
@@ -102,6 +104,26 @@ impl Loss {
     }
 }
 
+/// A node, with the role and the term, ballot or epoch that it had after an event.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Subject {
+    node: NodeId,
+    /// `None` if the node was down.
+    summary: Option<Summary>,
+}
+
+impl Subject {
+    fn of(event: &Event) -> Option<Self> {
+        Some(Self { node: event.location?, summary: event.after?.summary })
+    }
+
+    /// True if the node has since changed its role or its term, ballot or epoch.
+    pub(super) fn has_changed(&self, world: &World) -> bool {
+        let process = world.processes().get(self.node.index());
+        process.is_some_and(|process| process.node.summary() != self.summary)
+    }
+}
+
 pub(super) struct Entry {
     pub(super) number: u64,
     pub(super) tick: Tick,
@@ -110,6 +132,8 @@ pub(super) struct Entry {
     /// The event of the latest stage direction, or 0.
     pub(super) last_direction: u64,
     pub(super) trigger: Trigger,
+    /// The node at which the event happened, unless that is a client or the network.
+    pub(super) subject: Option<Subject>,
     /// The event that sent the message or started the disk write, or 0.
     pub(super) parent: u64,
     /// The same, or the event that set the timer.
@@ -175,6 +199,13 @@ impl EventLog {
         (number + 1..).map_while(|number| self.get(number))
     }
 
+    /// The time of the first known event after event `number` that changes the subject.
+    pub(super) fn change_after(&self, number: u64, subject: Subject) -> Option<Tick> {
+        let is_change = |other: Subject| other.node == subject.node && other != subject;
+        let change = self.after(number).find(|entry| entry.subject.is_some_and(is_change))?;
+        Some(change.tick)
+    }
+
     /// An event, its parent, and so on.
     pub(super) fn ancestry(&self, number: u64) -> impl Iterator<Item = &Entry> {
         std::iter::successors(self.get(number), |entry| self.get(entry.parent))
@@ -230,6 +261,15 @@ impl EventLog {
         let earlier = self.entries.range(..self.index(number)?).rev();
         let mut flights = earlier.flat_map(|entry| &entry.sent);
         flights.find(|flight| flight.id.from == client).map(|flight| flight.id.to)
+    }
+
+    /// The time at which the user's request was first sent, and its command.
+    pub(super) fn first_attempt(&self, owner: Owner) -> Option<(Tick, Command)> {
+        if !owner.is_user() {
+            return None;
+        }
+        let (tick, command, _) = self.requests.iter().find(|attempt| attempt.2 == owner)?;
+        Some((*tick, *command))
     }
 
     /// The owner of the operation that a sentence names.
@@ -298,6 +338,7 @@ impl EventLog {
             hop,
             last_direction,
             trigger,
+            subject: Subject::of(event),
             parent,
             cause: event.cause,
             loss: Loss::of(event, world),
@@ -316,10 +357,10 @@ impl EventLog {
         self.promote_receipt(number, prominence);
     }
 
-    /// Features the messages that an event sends, which carry the update of `owner`.
-    pub(super) fn feature_pushes(&mut self, number: u64, owner: Owner) {
+    /// Raises the prominence of the messages that an event sends, which carry `owner`'s update.
+    pub(super) fn promote_pushes(&mut self, number: u64, owner: Owner, prominence: Prominence) {
         let Some(entry) = self.get_mut(number) else { return };
-        entry.prominence = Prominence::Featured;
+        entry.prominence = entry.prominence.max(prominence);
         entry.sent.iter_mut().for_each(|flight| flight.owner = owner);
     }
 

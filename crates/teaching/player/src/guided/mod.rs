@@ -5,7 +5,8 @@
 //!
 //! 1. `log` records the cause of each event, and the request that it serves.
 //! 2. `sentence` lists what can be said about one event.
-//! 3. `beats` decides which of those sentences are news, and `rounds` sums up those of gossip.
+//! 3. `beats` decides which of those sentences are news. `rounds` sums up those of gossip, and
+//!    `writes` those of the user's later writes.
 //! 4. `narrative` applies these steps to the past, and to a copy of the run that plays ahead.
 //! 5. `leg` maps the simulated time until the next beat to viewing time, with the lessons' pacing.
 //!
@@ -22,6 +23,7 @@ mod narrative;
 mod required_tests;
 mod rounds;
 mod sentence;
+mod writes;
 
 use quorate_core::{Language, Text, Tick, text};
 use quorate_simulator::{Timeline, Timestamp};
@@ -136,6 +138,7 @@ impl Guide {
     fn resume(&mut self, tracks: &mut [Track<'_>]) {
         for track in tracks {
             track.narrative.sync(track.timeline);
+            track.narrative.is_stepped = self.sentences_left.is_some();
             if track.narrative.cursor.is_none_or(|cursor| cursor.shown.is_none()) {
                 self.show(track, track.narrative.resumption(track.timeline));
                 // A user who steps forward has read the sentence during the pause.
@@ -218,7 +221,7 @@ impl Guide {
         let leg = self.leg.as_ref()?;
         match leg.goal {
             Goal::Undecided => None,
-            Goal::Beat(_) if leg.precedes_round => None,
+            Goal::Beat(_) | Goal::Wait if leg.has_short_gaps => None,
             Goal::Idle | Goal::Finished => Some(Lull::Idle),
             Goal::Beat(_) | Goal::Wait => (self.hop_ms()? < IDLE.flight_ms).then(|| {
                 let now = leg.pace.tick_at(leg.elapsed_ms);
@@ -226,6 +229,12 @@ impl Guide {
                 Lull::FastForward(timeout.map_or(text!("Fast-forwarding"), |(_, text)| text))
             }),
         }
+    }
+
+    /// True if the next sentence follows so soon after the current one is outdated that nothing
+    /// could be read in between.
+    pub(crate) fn has_brief_vacancy(&self) -> bool {
+        self.leg.as_ref().is_some_and(|leg| leg.has_brief_vacancy)
     }
 
     /// True once nothing new is ahead, and the last sentence has had its reading time.

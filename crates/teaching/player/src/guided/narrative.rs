@@ -45,6 +45,8 @@ pub struct Narrative {
     spreads: Spreads,
     /// `None` if something other than guided playback has moved the timeline.
     pub(super) cursor: Option<Cursor>,
+    /// True if the user plays one sentence at a time.
+    pub(super) is_stepped: bool,
     /// The schedule that the log follows.
     actions: Rc<[ScheduledAction]>,
     /// A copy of the run, ahead of the timeline.
@@ -135,6 +137,9 @@ impl Narrative {
         }
         self.log.push(event, world);
         let mut sentences = sentences(event, &self.log, world);
+        for sentence in &mut sentences {
+            sentence.is_later_write = self.beats.is_later_write(sentence, &self.log);
+        }
         self.spreads.add(event, &mut sentences, &mut self.log, &mut self.beats, world);
         self.beats.add_event(&sentences, &mut self.log);
         if opens_prompt(event) {
@@ -239,22 +244,38 @@ impl Narrative {
         let shown = self.shown(timeline);
         let latest = &self.beats.list[..shown.min(self.beats.list.len())];
         let latest = &latest[latest.len().saturating_sub(VISIBLE_LINES)..];
-        let (world, mut lines) = (timeline.world(), Vec::new());
+        let world = timeline.world();
+        let mut lines = Vec::new();
         for (index, beat) in latest.iter().enumerate() {
-            let next = latest.get(index + 1).map(|next| next.sentence.event);
-            // A guided sentence must stay until it has been read. Otherwise, it must match the
-            // picture.
-            let mut line = if next.is_some() || self.is_guided() {
-                beat.line(world.events())
-            } else {
-                beat.latest_line(world.events())
-            };
-            if let Kind::Round(round) = beat.sentence.kind {
-                self.spreads.complete(&mut line, round, next, world);
-            }
+            let mut line = beat.line(world.events());
+            line.is_past = self.is_past(beat, world);
+            self.spreads.complete(&mut line, beat, &latest[index + 1..], world);
             lines.push(line);
         }
         lines
+    }
+
+    /// True if the latest sentence no longer describes its node.
+    pub(crate) fn is_outdated(&self, timeline: &Timeline) -> bool {
+        self.latest_beat(timeline).is_some_and(|beat| self.is_past(beat, timeline.world()))
+    }
+
+    fn is_past(&self, beat: &Beat, world: &World) -> bool {
+        // A step shows a sentence with its consequences, and the user has asked to see both.
+        if self.is_stepped && self.is_guided() {
+            return false;
+        }
+        beat.sentence.subject().is_some_and(|subject| subject.has_changed(world))
+    }
+
+    /// The time from which the latest sentence no longer describes its node, if that is known.
+    pub(super) fn expiry(&self, timeline: &Timeline) -> Option<Tick> {
+        let sentence = &self.latest_beat(timeline)?.sentence;
+        self.log.change_after(sentence.event, sentence.subject()?)
+    }
+
+    fn latest_beat(&self, timeline: &Timeline) -> Option<&Beat> {
+        self.beats.list.get(self.shown(timeline).checked_sub(1)?)
     }
 
     /// Renders a line as a caption, which names every node that has joined it.
@@ -276,7 +297,7 @@ impl Narrative {
     /// The event whose lost message the current sentence describes, while guided playback shows it.
     #[must_use]
     pub fn narrated_loss(&self, timeline: &Timeline) -> Option<u64> {
-        let Beat { sentence, .. } = self.beats.list.get(self.shown(timeline).checked_sub(1)?)?;
+        let Beat { sentence, .. } = self.latest_beat(timeline)?;
         (self.is_guided() && sentence.kind == Kind::Loss).then_some(sentence.event)
     }
 

@@ -10,8 +10,8 @@ use quorate_test_tiers::seeds;
 
 use super::Narrative;
 use super::beats::Beat;
-use super::sentence::{Kind, Sentence};
-use crate::race;
+use super::sentence::Sentence;
+use crate::{initial_scenario, initial_setup, race, textbook_case};
 
 /// A run's events, and its narration.
 struct Story {
@@ -40,7 +40,7 @@ impl Story {
         self.events.iter().find_map(|event| {
             let past = self.beats.iter().map(|beat| &beat.sentence).rev();
             let past = past.skip_while(|it| it.event > event.number);
-            let recent = past.take_while(|it| it.kind != Kind::Intervention);
+            let recent = past.take_while(|it| !it.renews_rules());
             let mut wanted = event.rules.iter().filter(|it| is_wanted(event, it));
             let fired = wanted.find(|fired| recent.clone().all(|it| it.id != fired.rule.id))?;
             Some(format!("no sentence for {} in event {}", fired.rule.id, event.number))
@@ -112,6 +112,24 @@ fn every_protocol_narrates_its_decisive_moments_in_order() {
             let untold = story.untold(&|event, fired| is_required(&scenario.setup, event, fired));
             for fault in [untold, story.merged_rivals(), story.reversed_order()] {
                 failures.check(fault.is_none(), || format!("{fault:?}: {}", link(&scenario)));
+            }
+        }
+    }
+    failures.report();
+}
+
+#[test]
+fn a_new_run_narrates_the_rules_that_define_its_protocol() {
+    let mut failures = Failures::default();
+    for protocol in PROTOCOLS {
+        let meta = protocol.meta();
+        failures.check(!meta.defining_rules.is_empty(), || format!("{} names no rule", meta.id));
+        for seed in seeds(1, 50) {
+            let scenario = textbook_case(initial_scenario(initial_setup(*protocol, seed * 1_000)));
+            let beats = Narrative::transcript(&scenario);
+            for rule in meta.defining_rules {
+                let is_narrated = beats.iter().any(|beat| beat.sentence.id == rule.id);
+                failures.check(is_narrated, || format!("no {}: {}", rule.id, link(&scenario)));
             }
         }
     }

@@ -8,7 +8,7 @@ use quorate_core::status::ProtocolStatus;
 use quorate_core::{Argument, NodeId, Rounds, Text, Tick, text};
 use quorate_simulator::{Action, Event, EventKind, World};
 
-use super::beats::{Beats, Line};
+use super::beats::{Beat, Beats, Line};
 use super::log::{Entry, EventLog, Owner, Prominence, Trigger};
 use super::sentence::{Kind, Sentence};
 
@@ -18,6 +18,8 @@ struct Spread {
     /// The sentence of the node that accepted the update.
     acceptance: Text,
     owner: Owner,
+    /// A later write spreads without sentences.
+    is_later_write: bool,
     start: (u64, Tick),
     /// The event at which each node first stored the update, in order.
     holders: Vec<(u64, NodeId)>,
@@ -64,12 +66,18 @@ impl Spread {
         round.unwrap_or(0)
     }
 
-    /// Features the exchange that has brought the update to a node, and starts its round's beat.
+    fn prominence(&self) -> Prominence {
+        if self.is_later_write { Prominence::Followed } else { Prominence::Featured }
+    }
+
+    /// Shows the exchange that has brought the update to a node, and starts its round's beat.
     fn narrate_arrival(&self, event: u64, rounds: &Rounds, log: &mut EventLog, beats: &mut Beats) {
         let exchange: Vec<_> = log.ancestry(event).map(|it| (it.number, it.tick)).collect();
-        exchange.iter().for_each(|(event, _)| log.promote_receipt(*event, Prominence::Featured));
+        for (event, _) in &exchange {
+            log.promote_receipt(*event, self.prominence());
+        }
         let number = exchange.last().map_or(0, |(_, tick)| self.round_at(*tick, rounds));
-        if number <= self.narrated_round(beats) {
+        if self.is_later_write || number <= self.narrated_round(beats) {
             return;
         }
         let since = log.after(beats.last_event().max(self.start.0));
@@ -81,10 +89,13 @@ impl Spread {
         };
         let Some(first) = round.into_iter().find(is_shown).or(log.get(event)) else { return };
         let text = rounds.activity.with([number.into()]);
-        let sentence = Sentence::about(first, Kind::Round(number), self.owner, text);
-        let source = rounds.arrivals.first().map_or("", |rule| rule.source);
-        beats.start(Sentence { source, ..sentence }, log);
-        pushes.into_iter().for_each(|push| log.feature_pushes(push, self.owner));
+        let mut sentence = Sentence::about(first, Kind::Round(number), self.owner, text);
+        sentence.source = rounds.arrivals.first().map_or("", |rule| rule.source);
+        sentence.id = rounds.arrivals.first().map_or("", |rule| rule.id);
+        beats.start(sentence, log);
+        for push in pushes {
+            log.promote_pushes(push, self.owner, Prominence::Featured);
+        }
     }
 }
 
@@ -113,12 +124,21 @@ impl Spreads {
         {
             spread.end.get_or_insert(event.number);
         }
-        if let Some(Sentence { event, tick, node: Some(node), owner, text, .. }) = start
+        if let Some(Sentence { event, tick, node: Some(node), owner, text, is_later_write, .. }) =
+            start
             && let Some(update) = Rounds::named_update(&text)
             && (owner.is_user() || self.0.is_empty())
         {
             let (start, holders) = ((event, tick), vec![(event, node)]);
-            self.0.push(Spread { update, acceptance: text, owner, start, holders, end: None });
+            self.0.push(Spread {
+                update,
+                acceptance: text,
+                owner,
+                is_later_write,
+                start,
+                holders,
+                end: None,
+            });
             // The user's request has just been narrated.
             sentences.retain(|sentence| !owner.is_user() || sentence.id != rounds.start.id);
         }
@@ -134,20 +154,39 @@ impl Spreads {
             spread.narrate_arrival(event.number, rounds, log, beats);
         } else if log.get(event.number).is_some_and(|entry| spread.is_push(entry, rounds)) {
             if spread.round_at(event.timestamp.tick, rounds) == spread.narrated_round(beats) {
-                log.feature_pushes(event.number, spread.owner);
+                log.promote_pushes(event.number, spread.owner, Prominence::Featured);
             } else {
                 log.promote(event.number, Prominence::Repeated);
             }
         }
         sentences.retain(|sentence| !is_arrival(sentence));
+        // The rounds follow the update from node to node, so any other rule needs one sentence.
+        for sentence in sentences.iter_mut().filter(|it| it.kind == Kind::UserOperation) {
+            sentence.kind = Kind::Rule;
+        }
     }
 
-    /// Adds the current count to a round's line. Once the event `next` has started another beat,
-    /// the line states the round's result instead.
-    pub(super) fn complete(&self, line: &mut Line, round: u64, next: Option<u64>, world: &World) {
+    /// Adds the current count to the latest line, if it is about a spread. Once `later` beats
+    /// follow a round's line, it states the round's result instead.
+    pub(super) fn complete(&self, line: &mut Line, beat: &Beat, later: &[Beat], world: &World) {
+        let Kind::Round(round) = beat.sentence.kind else {
+            let spread = self.0.iter().rfind(|it| it.start.0 <= world.events());
+            if let Some(spread) = spread.filter(|it| it.start.0 > line.event)
+                && beat.sentence.is_later_write
+                && later.is_empty()
+            {
+                line.badges.extend(spread.badge(world));
+            }
+            return;
+        };
         let Some(spread) = self.0.iter().rfind(|it| it.start.0 <= line.event) else { return };
-        let Some(next) = next else { return line.badges.extend(spread.badge(world)) };
-        let new = spread.count(next - 1).saturating_sub(spread.count(line.event - 1));
+        if later.is_empty() {
+            return line.badges.extend(spread.badge(world));
+        }
+        // Another sentence may come in the middle of a round.
+        let next_round = later.iter().find(|it| matches!(it.sentence.kind, Kind::Round(_)));
+        let end = next_round.map_or(world.events(), |it| it.sentence.event - 1);
+        let new = spread.count(end).saturating_sub(spread.count(line.event - 1));
         if new > 0 {
             line.text = text!(
                 "Round {round}: {count} more node receives the update"

@@ -10,7 +10,8 @@ use quorate_simulator::{
     MessagePattern, Packet, World,
 };
 
-use super::log::{Entry, EventLog, Loss, Owner, Trigger, is_command, is_stage_direction};
+use super::log::{Entry, EventLog, Loss, Owner, Subject, Trigger, is_command, is_stage_direction};
+use super::writes::Request;
 
 /// The rule that a script fires when it opens a prompt.
 pub(crate) const PROMPT_RULE: &str = "ASKS";
@@ -21,7 +22,7 @@ const ROLE_RULES: [&str; 2] = ["CHANGES_ROLE", "BECOMES_LEADER"];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Kind {
-    /// An action or a prompt. It changes the situation, so every rule is new again.
+    /// An action or a prompt.
     Intervention,
     Violation,
     Election {
@@ -48,10 +49,16 @@ pub(super) struct Sentence {
     /// The event of the latest stage direction, which makes every rule new again.
     pub(super) last_direction: u64,
     pub(super) node: Option<NodeId>,
+    /// The sentence describes the present only while this node stays as it is.
+    subject: Option<Subject>,
     pub(super) text: Text,
     pub(super) source: &'static str,
     pub(super) owner: Owner,
     pub(super) kind: Kind,
+    /// The request that the sentence announces.
+    pub(super) request: Option<Request>,
+    /// See [`super::writes`].
+    pub(super) is_later_write: bool,
     /// True if the sentence is part of a script's story, whose author has chosen every sentence.
     pub(super) is_authored: bool,
     /// The ID of the rule, or of the message kind. It is empty for other sentences.
@@ -69,10 +76,13 @@ impl Sentence {
             tick: entry.tick,
             last_direction: entry.last_direction,
             node: None,
+            subject: None,
             text,
             source: "",
             owner,
             kind,
+            request: None,
+            is_later_write: false,
             is_authored: false,
             id: "",
             rule: None,
@@ -123,6 +133,27 @@ impl Sentence {
             Kind::Election { has_leader: false } | Kind::UserOperation => Some(1),
             Kind::Consequence | Kind::Rule => Some(0),
         }
+    }
+
+    /// True if this sentence speaks for the other's node at that instant.
+    pub(super) fn covers(&self, other: &Self) -> bool {
+        (self.node, self.tick) == (other.node, other.tick)
+            && other.rank().is_some()
+            && self.rank() >= other.rank()
+    }
+
+    /// The node on whose state the sentence depends. A fault or a violation keeps its sentence,
+    /// because it explains whatever follows.
+    pub(super) fn subject(&self) -> Option<Subject> {
+        match self.kind {
+            Kind::Intervention | Kind::Violation => None,
+            _ => self.subject,
+        }
+    }
+
+    /// True if the sentence changes the situation, so that every rule is new again.
+    pub(super) fn renews_rules(&self) -> bool {
+        self.kind == Kind::Intervention && !self.is_later_write
     }
 
     /// See [`RuleInfo::is_essential`].
@@ -192,13 +223,18 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     let inherited = entry.owner;
     let sentence = |kind, owner, text| Sentence {
         node: event.location,
+        subject: entry.subject,
         is_authored: has_story,
         ..Sentence::about(entry, kind, owner, text)
     };
     let mut all = Vec::new();
     let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
     let omits_roles = has_story && !event.rules.iter().all(is_role);
-    let rules = event.rules.iter().filter(|it| !(it.rule.is_minor || omits_roles && is_role(it)));
+    let is_omitted = |fired: &RuleFired| {
+        fired.rule.is_minor && !meta.defining_rules.iter().any(|it| it.id == fired.rule.id)
+            || omits_roles && is_role(fired)
+    };
+    let rules = event.rules.iter().filter(|it| !is_omitted(it));
     let rules = rules.filter(|it| it.rule.id != DROP_RULE);
     // A script's own rule states its command better than the generic sentence does.
     let states_command =
@@ -206,7 +242,10 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     if let (EventKind::Action(action), false) = (&event.kind, states_command) {
         let text = action_text(action, event, world);
         let owner = requester(action).unwrap_or(inherited);
-        all.extend(text.map(|text| sentence(Kind::Intervention, owner, text)));
+        if let Some(text) = text {
+            let request = Request::of(event, world);
+            all.push(Sentence { request, ..sentence(Kind::Intervention, owner, text) });
+        }
     }
     for fired in rules {
         let (kind, owner) = classify(fired, event, log.named_owner(&fired.text), inherited);

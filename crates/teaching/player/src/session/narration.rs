@@ -2,7 +2,7 @@
 
 use std::cell::RefMut;
 
-use quorate_core::{Command, Language, Service, Tone};
+use quorate_core::{Command, Language, Mark, Service, Tone};
 use quorate_diagram::{ClusterOptions, Emphasis, MessageStyle};
 use quorate_simulator::{Action, InFlightMessage, Packet};
 
@@ -60,17 +60,25 @@ impl Session {
         lines
     }
 
-    /// The latest sentence as plain text.
+    /// True if guided playback has outdated its latest sentence.
+    pub(crate) fn is_sentence_outdated(&self) -> bool {
+        let narrative = self.narrative.borrow();
+        narrative.is_guided() && narrative.is_outdated(&self.timeline)
+    }
+
+    /// The latest sentence as plain text, unless it is past.
     pub(crate) fn caption(&self, is_playing: bool, language: Language) -> Option<String> {
-        let line = self.narration(is_playing).pop()?;
+        let line = self.narration(is_playing).pop().filter(|line| !line.is_past)?;
         Some(self.narrative.borrow().caption(&line, &self.timeline, language))
     }
 
-    /// The fallback for a run whose recorded events are all routine.
+    /// The fallback for a run whose recorded events are all routine. Only a fault is known to
+    /// still apply.
     fn latest_mark_narration(&self) -> Option<Line> {
         let mut marks = self.timeline.branch().marks().iter().rev();
         let mark = marks.find(|mark| mark.event <= self.world().events() && mark.text.is_some())?;
-        Some(Line::new(mark.event, mark.text?, ""))
+        let is_past = !matches!(mark.mark, Mark::Fault | Mark::Violation);
+        Some(Line { is_past, ..Line::new(mark.event, mark.text?, "") })
     }
 
     /// The narration for the most recently applied rule in `ids`. Only recorded events are
@@ -147,18 +155,6 @@ mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
 
     use super::*;
-
-    #[test]
-    fn after_a_seek_the_last_sentence_is_about_the_latest_repeat() {
-        let script = format!("{} n3 c0 ~ 0 crash BC", DEFAULT_PROTOCOL.meta().id);
-        let decoded = quorate_scenario::decode(&script, &[DEFAULT_PROTOCOL]);
-        let mut session = Session::open(decoded.expect("a valid script").scenario);
-        let headlines = [2, 4].map(|seconds| {
-            session.seek(seconds * quorate_core::time::SECOND);
-            session.narration(false).pop().expect("a sentence").text
-        });
-        assert_ne!(headlines[0], headlines[1]);
-    }
 
     #[test]
     fn narration_persists_during_heartbeats() {

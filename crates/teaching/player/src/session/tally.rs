@@ -21,7 +21,7 @@ impl Session {
         if self.uses_grid_view() {
             return None;
         }
-        let event = self.narration(true).pop()?.event;
+        let event = self.narration(true).pop().filter(|line| !line.is_past)?.event;
         // The outcome has replaced the last sentence, and the run may have moved on.
         if self.has_guide_ended && self.narrative.borrow().is_guided() {
             return None;

@@ -169,3 +169,24 @@ fn a_race_starts_with_the_sentence_of_its_first_proposal() {
         assert!(headline.starts_with("X sends SET x 5"), "{link}: {headline}");
     }
 }
+
+#[test]
+fn after_a_seek_the_outcome_replaces_a_sentence_of_an_earlier_term() {
+    let mut player = player("1.raft.n3.c0~0.crash.BC~2000.end");
+    let lines = player.session(RunSide::First).narration(false);
+    assert!(lines.last().is_some_and(|line| line.is_past), "{lines:?}");
+    let headline = player.headline(RunSide::First).unwrap_or_default();
+    assert!(headline.starts_with("Stuck."), "{headline}");
+    assert_eq!(player.warning(RunSide::First), None);
+    player = player.with_exercise(0);
+    assert_eq!(player.headline(RunSide::First), None);
+}
+
+#[test]
+fn a_step_keeps_its_sentence() {
+    let mut player = player("1.totem.n5.x7.w0");
+    player.send(RunSide::First, Command::NextSentence);
+    assert!((0..1_000).any(|_| player.advance(25.0, &|| true).pause.is_some()));
+    let headline = player.headline(RunSide::First).unwrap_or_default();
+    assert!(headline.contains("proposes ring"), "{headline}");
+}

@@ -97,6 +97,27 @@ fn openings_are_short() {
     failures.report();
 }
 
+/// An event can outdate a sentence at once, and playback never freezes a message to prevent that.
+#[test]
+fn nearly_every_sentence_is_read_before_it_is_outdated() {
+    let (mut count, mut early) = (0, Vec::new());
+    for protocol in PROTOCOLS {
+        for seed in seeds(1, 10) {
+            let setup = initial_setup(*protocol, seed);
+            let mut viewer = Viewer::new(&random_scenario(&setup, FaultIntensity::default()));
+            viewer.watch(60.0);
+            for seen in viewer.seen.iter().rev().skip(1) {
+                count += 1;
+                if seen.current_ms + TOLERANCE_MS < reading_ms(&seen.line, Language::English) {
+                    early.push(seen.line.render(Language::English));
+                }
+            }
+        }
+    }
+    println!("{} of {count} sentences were outdated early", early.len());
+    assert!(early.len() * 20 < count, "of {count} sentences: {early:#?}");
+}
+
 /// Prints the viewing times in `docs/measurements.md`.
 #[test]
 #[ignore = "prints figures"]

@@ -17,8 +17,10 @@ pub(super) struct Seen {
     pub(super) at_ms: f64,
     /// The time of its event, which playback may have passed.
     pub(super) tick: Tick,
-    /// The longest time before this sentence with nothing to read and no featured message.
+    /// The longest time before this sentence with nothing to read and no message to follow.
     pub(super) wait_ms: f64,
+    /// The time for which it was the headline.
+    pub(super) current_ms: f64,
 }
 
 pub(super) struct Viewer {
@@ -83,13 +85,22 @@ impl Viewer {
         self.now_ms += FRAME_MS;
         let (tick, lines) = (self.timeline.clock(), self.narrative.lines(&self.timeline));
         let key = |line: &Line| (line.event, line.text);
-        if let Some(line) =
-            lines.last().filter(|_| !lines.iter().map(key).eq(before.iter().map(key)))
-        {
+        if let Some(line) = lines.last().filter(|line| before.last().map(key) != Some(key(line))) {
             let wait_ms = std::mem::take(&mut self.longest_wait_ms);
             let event = self.timeline.window().find(line.event);
             let tick = event.map_or(tick, |event| event.timestamp.tick);
-            self.seen.push(Seen { line: line.clone(), at_ms: self.now_ms, tick, wait_ms });
+            self.seen.push(Seen {
+                line: line.clone(),
+                at_ms: self.now_ms,
+                tick,
+                wait_ms,
+                current_ms: 0.0,
+            });
+        }
+        if let Some(seen) = self.seen.last_mut()
+            && lines.last().is_some_and(|line| !line.is_past)
+        {
+            seen.current_ms += FRAME_MS;
         }
         for (seen, line) in self.seen.iter_mut().rev().zip(lines.into_iter().rev()) {
             if key(&seen.line) == key(&line) {
@@ -105,9 +116,10 @@ impl Viewer {
                 continue;
             }
             shortest_flight = shortest_flight.min(arrival - departure);
-            if self.narrative.describe(message).0 == Prominence::Featured {
+            let (prominence, _) = self.narrative.describe(message);
+            is_busy |= prominence >= Prominence::Followed;
+            if prominence == Prominence::Featured {
                 self.flights.entry(id).or_insert((departure, arrival, 0.0)).2 += FRAME_MS;
-                is_busy = true;
             }
         }
         // A move is visible from 2% of a path on. A message with an unusual delay is slow anyway.

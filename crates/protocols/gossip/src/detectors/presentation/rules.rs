@@ -8,7 +8,7 @@ quorate_core::rules! {
         "{node} increments its heartbeat counter to {beat} and sends its heartbeat table to \
          {partner}";
     HEARS(node, members, from) from "van Renesse et al. 1998, §2" is minor =
-        "{node} receives newer heartbeats for {members} from {from}";
+        "{node} merges {from}'s heartbeat table, which has newer counters for {members}";
     TAKES_IN(node, member) from "van Renesse et al. 1998, §2" =
         "{node} discovers {member} and adds it to the heartbeat table";
     FIXED_EXPIRES(node, member, silence) from "van Renesse et al. 1998, §2, T_fail" =

@@ -21,7 +21,7 @@ quorate_core::rules! {
         "{partner} already had {operation}, but {site} does not increment its counter because \
          {partner}'s counter is lower";
     LOSES_INTEREST(site, operation) from "Demers et al. §1.4, Counter vs. Coin" =
-        "{site} assumes that {operation} is widely known and stops spreading it";
+        "{site} loses interest: it assumes that {operation} is widely known and stops spreading it";
     TURNS_AWAY(site, peer) from "Demers et al. §1.4, Connection Limit" =
         "{site} has reached its connection limit for this cycle and rejects {peer}";
     HUNTS(site, partner) from "Demers et al. §1.4, Hunting" =

@@ -9,7 +9,7 @@ quorate_core::rules! {
         "{node} writes {operation} as version {version}";
     DELAYS(node, count) from "van Renesse et al. 2008, flow control" =
         "{node} has reached its rate limit and delays writes ({count} queued)";
-    MEETS(node, participant, generation) from "Apache Cassandra, Gossiper" =
+    MEETS(node, participant, generation) from "Apache Cassandra, Gossiper" is minor =
         "{node} discovers {participant} (generation {generation})";
     REPLACES(node, participant, generation)
         from "Apache Cassandra, EndpointState: generation" marks Rollback =
@@ -17,7 +17,7 @@ quorate_core::rules! {
          replica";
     LEARNS(node, participant, version, from) from "van Renesse et al. 2008, reconciliation" =
         "{node} receives {participant}'s data up to version {version} from {from}";
-    FINDS(node, partner, count) from "van Renesse et al. 2008, reconciliation" =
+    FINDS(node, partner, count) from "van Renesse et al. 2008, reconciliation" is minor =
         "{node} compares digests and sends {count} entry that {partner} is missing"
         | "{node} compares digests and sends {count} entries that {partner} is missing";
     LEAVES_OUT(node, partner, sent, omitted)

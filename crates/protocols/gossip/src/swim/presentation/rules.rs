@@ -4,7 +4,7 @@ pub(crate) use crate::presentation::rules::STOOD_STILL;
 
 quorate_core::rules! {
     [STOOD_STILL]
-    JOINS(node, seed) from "SWIM §3.2" =
+    JOINS(node, seed) from "SWIM §3.2" is minor =
         "{node} has no peers and requests the membership list from seed {seed}";
     PINGS(node, target) from "SWIM §3.1, §4.3" is minor =
         "{node} pings {target}, the next member in its probe order";
@@ -45,7 +45,7 @@ quorate_core::rules! {
          is final";
     TAKES_BACK(node, member) from "memberlist, aliveNode" =
         "{node} marks {member} as alive again";
-    TAKES_IN(node, member) from "SWIM §3.2" =
+    TAKES_IN(node, member) from "SWIM §3.2" is minor =
         "{node} adds {member} to its membership list";
     LEAVES(node) from "SWIM §3.2" =
         "{node} announces its departure to a few members and stops";

@@ -6,7 +6,7 @@ quorate_core::rules! {
     BEGINS_CLASSIC_ROUND(node, round) from "Fast Paxos §3.3, CA2′" is candidacy =
         "{node} starts classic round {round} and sends Prepare";
     PROMISES(node, round) from "Fast Paxos §2.2.1, phase 1b" is vote =
-        "{node} promises round {round} and has no vote to report";
+        "{node} promises round {round} and reports no vote";
     REPORTS(node, round, value, voted) from "Fast Paxos §2.2.1, phase 1b" is vote =
         "{node} promises round {round} and reports that it voted for value {value} in round \
          {voted}";
