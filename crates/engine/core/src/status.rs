@@ -249,6 +249,8 @@ pub struct DisseminationStatus {
     pub has_data: bool,
     /// True if a member will still send an update to a member that lacks it.
     pub is_spreading: bool,
+    /// True if the protocol is expected to miss some members now and then, even without a fault.
+    pub accepts_residue: bool,
     /// The kinds of message that can deliver an update after its sender has stopped spreading it.
     pub carriers: &'static [KindCode],
 }

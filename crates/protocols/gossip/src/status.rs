@@ -29,6 +29,7 @@ where
         missing: None,
         has_data: !newest.is_empty(),
         is_spreading: false,
+        accepts_residue: false,
         carriers: &[],
     };
     for &(item, (version, update)) in &newest {

@@ -214,7 +214,7 @@ fn is_outcome_true(run: &Run) -> bool {
         OutcomeKind::Violated => is_violated,
         _ if is_violated => false,
         OutcomeKind::Settled => is_settled_for_good(run, limit),
-        OutcomeKind::Stuck => {
+        OutcomeKind::Stuck | OutcomeKind::Residue => {
             let has_clients = service != Service::FireAndForget && clients > 0;
             let commits =
                 has_clients && is_committed(write(&mut run.clone(), clients, PATIENCE), service);

@@ -229,3 +229,26 @@ fn a_partial_partition_does_not_excuse_a_safety_violation() {
         }
     }
 }
+
+#[test]
+fn a_residue_is_not_shown_as_a_failure_but_keeps_its_id() {
+    quorate_catalog::install();
+    let run = play("1.rumor.n16.c1.x3095256256~40.X.L.S5~5000.end");
+    let outcome = ClusterOutcome::new(run.world(), Language::English);
+    assert_eq!((outcome.kind, outcome.kind.id()), (OutcomeKind::Residue, "stuck"));
+    assert!(sentence(run.world()).starts_with("The rumor died out. 14 of 16"), "{outcome:?}");
+}
+
+#[test]
+fn a_rumor_that_has_filled_its_side_is_never_about_to_agree() {
+    quorate_catalog::install();
+    let mut run = play("rumor n6 x7 ~ 10 cut AB-CDEF ~ 40 X C S5 ~ 50 end");
+    let mut was_stuck = false;
+    for ms in (50..3_000).step_by(5) {
+        run.run_until(Timestamp::at(ms * SECOND / 1_000), u64::MAX, &mut Record::default());
+        let kind = ClusterOutcome::new(run.world(), Language::English).kind;
+        assert!(!was_stuck || kind != OutcomeKind::NotYet, "at {ms}: {}", sentence(run.world()));
+        was_stuck |= kind == OutcomeKind::Stuck;
+    }
+    assert!(was_stuck);
+}

@@ -19,7 +19,10 @@ pub(super) fn headline(
         OutcomeKind::Violated => (Some("is-violated"), Some(Icon::Warning)),
         OutcomeKind::Settled => (Some("is-settled"), Some(Icon::Check)),
         OutcomeKind::Stuck => (Some("is-stuck"), None),
-        OutcomeKind::NotYet | OutcomeKind::NoGuarantee | OutcomeKind::Neutral => (None, None),
+        OutcomeKind::Residue
+        | OutcomeKind::NotYet
+        | OutcomeKind::NoGuarantee
+        | OutcomeKind::Neutral => (None, None),
     };
     let sentence = outcome.sentence(sim.language());
     let (headline, rest) = match sentence.strip_prefix(&outcome.headline) {

@@ -22,5 +22,5 @@ pub(super) fn status(
     let mut hot = states.flat_map(|site| &site.hot_rumors);
     let is_spreading = status.missing.is_some()
         && hot.any(|rumor| disks.iter().any(|disk| !disk.contains(rumor.update.id)));
-    DisseminationStatus { is_spreading, carriers: &[kind::RUMOR], ..status }
+    DisseminationStatus { is_spreading, accepts_residue: true, carriers: &[kind::RUMOR], ..status }
 }

@@ -33,7 +33,10 @@ impl Observer<'_> {
             ));
         }
         let is_carrying = self.world.arriving().any(|it| match &it.packet {
-            Packet::Message(message) => all.carriers.iter().any(|it| it.index() == message.kind()),
+            Packet::Message(message) => {
+                all.carriers.iter().any(|it| it.index() == message.kind())
+                    && !self.have_same_data(it.id.from, it.id.to)
+            }
             Packet::Request(_) => true,
             Packet::Reply(_) => false,
         });
@@ -49,7 +52,22 @@ impl Observer<'_> {
         } else {
             tr!(language, "No node will send it to the others.")
         };
-        self.stuck(self.join(&fact, cause))
+        let mut outcome = self.stuck(self.join(&fact, cause));
+        if outcome.kind == OutcomeKind::Stuck && all.accepts_residue && !all.is_spreading {
+            outcome.kind = OutcomeKind::Residue;
+            outcome.headline = tr!(language, "The rumor died out.").to_owned();
+        }
+        outcome
+    }
+
+    /// True if two running members agree, so that a message between them can change nothing.
+    fn have_same_data(&self, one: NodeId, other: NodeId) -> bool {
+        let pair = [one.min(other), one.max(other)];
+        pair.iter().all(|node| self.is_member(*node))
+            && matches!(
+                self.world.status(&pair),
+                Some(ProtocolStatus::Dissemination(status)) if status.missing.is_none()
+            )
     }
 
     /// True if a node is running, and has not left.

@@ -26,6 +26,8 @@ pub enum OutcomeKind {
     Settled,
     /// The goal is out of reach, and waiting cannot help.
     Stuck,
+    /// Like [`Self::Stuck`], but a known cost of the protocol rather than a failure.
+    Residue,
     /// The goal is not reached, but waiting can help.
     NotYet,
     /// A bug or a fault prevents any promise about the future.
@@ -41,7 +43,7 @@ impl OutcomeKind {
         match self {
             Self::Violated => "violated",
             Self::Settled => "settled",
-            Self::Stuck => "stuck",
+            Self::Stuck | Self::Residue => "stuck",
             Self::NotYet => "not_yet",
             Self::NoGuarantee => "no_guarantee",
             Self::Neutral => "neutral",
