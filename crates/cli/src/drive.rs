@@ -4,7 +4,7 @@ use quorate_core::Tick;
 use quorate_core::time::SECOND;
 use quorate_random_testing::{Goal, PropertyViolation, Shrinker, record_violations};
 use quorate_scenario::{LinkUse, Scenario, usable_link};
-use quorate_simulator::{Detail, Event, Record, Run, Timestamp, Trial, World};
+use quorate_simulator::{Detail, Event, Record, Timestamp, Trial, World};
 
 /// If a scenario has no end time, it runs for at least `DEFAULT_DURATION` in total, and for at
 /// least `DURATION_AFTER_ACTIONS` after its last action.
@@ -55,7 +55,7 @@ pub(crate) fn drive(
     stop: &dyn Fn() -> bool,
 ) -> RunOutcome {
     let end = end_time(scenario);
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     let mut record = Record::new(detail);
     let mut violations = Vec::new();
     let mut finished = true;

@@ -6,7 +6,7 @@
 use quorate_core::{AnyProtocol, Bug, Language, text, tr};
 use quorate_player::{LEAD_IN_TO_VIOLATION, Player};
 use quorate_scenario::{Annotation, Scenario, decode};
-use quorate_simulator::{PropertyStatus, Record, Run, Timestamp};
+use quorate_simulator::{PropertyStatus, Record, Timestamp};
 
 use crate::navigation::{oversized_script, route_to, route_to_lesson};
 use crate::platform::browser;
@@ -57,9 +57,7 @@ impl BugDemo {
 /// and each later step shows a property violation. All violations are included because the first is
 /// often just the bug's immediate effect, and the later ones show the damage that it causes.
 fn demo_annotations(bug: &Bug, scenario: &Scenario, language: Language) -> Vec<Annotation> {
-    let Some(end) = scenario.end else { return Vec::new() };
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
-    run.run_until(end, EVENTS_MAX, &mut Record::default());
+    let run = scenario.replay(EVENTS_MAX, &mut Record::default());
     let violated = run.world().verdicts().iter().filter(|it| it.status == PropertyStatus::Violated);
     let demo_annotations = violated.filter_map(|verdict| {
         let site = verdict.site?;

@@ -1,7 +1,7 @@
 //! The [`Scenario`] type and its decoder.
 
 use quorate_core::{AnyProtocol, CompactSort, Text, text};
-use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timestamp};
 
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
@@ -71,6 +71,19 @@ impl Scenario {
             digest: None,
             second_run: None,
         }
+    }
+
+    /// Creates the first run, before any event.
+    pub fn start(&self) -> Run {
+        Run::new(&self.setup, &self.actions)
+    }
+
+    /// Replays the first run up to `end`, which defaults to the start, or until it has done
+    /// `work_max` units of work. Call [`Run::finish`] before reading its final verdicts.
+    pub fn replay(&self, work_max: u64, record: &mut Record) -> Run {
+        let mut run = self.start();
+        run.run_until(self.end.unwrap_or_default(), work_max, record);
+        run
     }
 
     /// Returns the first validation error in the settings or initial durable state, or `None` if

@@ -47,7 +47,7 @@ impl<'a> LessonPlayer<'a> {
     /// Creates a player for a whole scenario.
     #[must_use]
     pub fn from_scenario(lesson: &'a Lesson, scenario: &Scenario, performs_actions: bool) -> Self {
-        let first = Run::new(&scenario.setup, &scenario.actions);
+        let first = scenario.start();
         let second = scenario.second_run.as_ref();
         let second = second.map(|second_run| Run::new(&second_run.setup, &second_run.actions));
         let end = scenario.end.unwrap_or(Self::DEFAULT_END);

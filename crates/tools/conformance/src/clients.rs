@@ -134,7 +134,7 @@ fn late_requests(
 /// True if the late request changes a node's data. A node that has lost all its data in a restart
 /// may apply the request as new, as long as the data of the others survives.
 fn repeats_request(scenario: &Scenario) -> bool {
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     continue_until(&mut run, 9_000);
     let is_late = run.world().in_flight().any(|it| it.id.from.is_client());
     assert!(is_late, "no request is in flight: {}", link(scenario));
@@ -158,7 +158,7 @@ pub fn key_that_one_node_keeps_writing_spreads(protocol: &'static dyn AnyProtoco
         let writes: Vec<String> = times.map(|time| format!("{time} X A S{time}")).collect();
         let default = parse(protocol, &format!("{header}{}\n6s end", writes.join("\n")));
         for scenario in variants(&default) {
-            let mut run = Run::new(&scenario.setup, &scenario.actions);
+            let mut run = scenario.start();
             continue_until(&mut run, 2_000);
             let before = data(&run);
             continue_until(&mut run, 6_000);

@@ -3,7 +3,7 @@
 use quorate_core::AnyProtocol;
 use quorate_protocol_harness::{ProtocolHarness, any_node_halted, violations};
 use quorate_scenario::{Scenario, link};
-use quorate_simulator::{Record, Run, Timestamp};
+use quorate_simulator::{Record, Timestamp};
 
 /// An upper bound on the number of events in a run.
 pub(crate) const EVENTS_MAX: u64 = 2_000_000;
@@ -60,7 +60,7 @@ pub fn end_time(scenario: &Scenario) -> Timestamp {
 
 /// Runs a scenario to its end.
 pub fn run_scenario(scenario: &Scenario) -> RunResult {
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     let has_ended = run.run_until(end_time(scenario), EVENTS_MAX, &mut Record::default());
     assert!(has_ended, "the run exceeded the event limit: {}", link(scenario));
     let world = run.world();

@@ -50,7 +50,7 @@ fn run_with_bug(protocol: &'static dyn AnyProtocol, bug: &Bug, seed: u64) -> Run
     let setup = Setup { nodes, parameters, bugs, ..Setup::new(protocol, seed) };
     let scenario = random_scenario(&setup, FaultIntensity::Heavy);
     println!("{}", link(&scenario));
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     run.run_until(end_time(&scenario), EVENTS_MAX, &mut Record::default());
     run
 }

@@ -8,7 +8,7 @@ use quorate_diagram::compartments;
 use quorate_protocol_harness::released;
 use quorate_scenario::limits::NODES_MAX;
 use quorate_scenario::{decode, link, script};
-use quorate_simulator::{Action, Detail, Record, Run, ScheduledAction, Timestamp, World};
+use quorate_simulator::{Action, Detail, Record, ScheduledAction, Timestamp, World};
 
 use crate::common::{EVENTS_MAX, Failures, end_time, parse, run_scenario};
 
@@ -82,7 +82,7 @@ pub fn views_are_valid_after_every_event(protocol: &'static dyn AnyProtocol) {
     for example in examples_of(meta.id) {
         let name = format!("{}/{}", meta.id, example.id);
         let scenario = parse(protocol, example.script());
-        let mut run = Run::new(&scenario.setup, &scenario.actions);
+        let mut run = scenario.start();
         let mut record = Record::new(Detail::All);
         let end = end_time(&scenario);
         while run.has_work_before(end) && run.step(&mut record) {
@@ -141,7 +141,7 @@ pub fn compartment_counts_match_node_states(protocol: &'static dyn AnyProtocol) 
     for example in examples_of(meta.id) {
         let name = format!("{}/{}", meta.id, example.id);
         let scenario = parse(protocol, example.script());
-        let mut run = Run::new(&scenario.setup, &scenario.actions);
+        let mut run = scenario.start();
         for sample in 1..=SAMPLE_COUNT {
             let time = end_time(&scenario).tick / SAMPLE_COUNT * sample;
             assert!(

@@ -22,7 +22,7 @@ use quorate_core::{AnyProtocol, Language, Meta, NodeId, Status, Value};
 use quorate_protocol_harness::ProtocolHarness;
 use quorate_scenario::export::packet_text;
 use quorate_scenario::{Scenario, action, script};
-use quorate_simulator::{Detail, Event, EventKind, Lost, Packet, Record, Run, Timestamp, World};
+use quorate_simulator::{Detail, Event, EventKind, Lost, Packet, Record, Timestamp, World};
 
 const ENGLISH: Language = Language::English;
 
@@ -81,7 +81,7 @@ type State = Vec<(String, String)>;
 fn transcript(scenario: &Scenario) -> String {
     let meta = scenario.setup.protocol.meta();
     let end = scenario.end.expect("the script should have an end time");
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     let mut record = Record::new(Detail::All);
     let mut states = vec![State::new(); run.world().processes().len()];
     let mut shown: BTreeMap<Option<NodeId>, BTreeSet<String>> = BTreeMap::new();

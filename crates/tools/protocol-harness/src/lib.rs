@@ -163,7 +163,7 @@ pub fn play_and_record(scenario: &Scenario) -> (Run, Record) {
 }
 
 fn play_into(scenario: &Scenario, record: &mut Record) -> Run {
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut run = scenario.start();
     let end = scenario.end.expect("the script should have an end time");
     assert!(
         run.run_until(end, EVENTS_MAX, record),

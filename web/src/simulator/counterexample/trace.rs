@@ -7,7 +7,7 @@ use quorate_core::{Language, Meta, NodeId, Tick, tr};
 use quorate_player::{Session, Target};
 use quorate_scenario::{Scenario, describe_event};
 use quorate_simulator::{
-    Action, Detail, DiskMode, Event, EventKind, PropertyStatus, Record, Run, Verdict, ViolationSite,
+    Action, Detail, DiskMode, Event, EventKind, PropertyStatus, Record, Verdict, ViolationSite,
 };
 
 use super::difference::Difference;
@@ -50,8 +50,7 @@ impl Trace {
         search_start: Option<Tick>,
     ) -> Option<Self> {
         let mut record = Record::new(Detail::All);
-        let mut run = Run::new(&scenario.setup, &scenario.actions);
-        run.run_until(scenario.end?, WORK_MAX, &mut record);
+        let run = scenario.replay(WORK_MAX, &mut record);
         let mut verdicts = run.world().verdicts().iter();
         let verdict = verdicts
             .find(|it| it.property.id == property && it.status == PropertyStatus::Violated)

@@ -5,7 +5,7 @@ use quorate_diagram::{ClusterOptions, EntryText, Size};
 use quorate_lesson::Exercise;
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_simulator::{Record, Run, World};
+use quorate_simulator::{Record, World};
 use yew::{Html, classes, html};
 
 use super::Audience;
@@ -69,8 +69,7 @@ pub(crate) fn header(
 /// Renders the cluster state at the end of a scenario.
 pub(crate) fn final_state_diagram(scenario: &Scenario, language: Language) -> Html {
     let end = scenario.end.unwrap_or_default();
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
-    run.run_until(end, EVENTS_MAX, &mut Record::default());
+    let run = scenario.replay(EVENTS_MAX, &mut Record::default());
     let options =
         ClusterOptions { language, entries: EntryText::Command, ..ClusterOptions::default() };
     diagram(run.world(), end.tick, options)

@@ -6,7 +6,7 @@ use quorate_figure_export::{Figure, View};
 use quorate_player::Session;
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, script};
-use quorate_simulator::{Detail, MessageFilter, Record, Run};
+use quorate_simulator::{Detail, MessageFilter, Record};
 use yew::{Html, html};
 
 use super::share_dialog::Shared;
@@ -98,11 +98,8 @@ fn truncation_warning(session: &Session) -> Option<Text> {
 /// current time.
 fn trace(session: &Session) -> String {
     let scenario = session.scenario();
-    let mut run = Run::new(&scenario.setup, &scenario.actions);
     let mut record = Record::new(Detail::All);
-    if let Some(end) = scenario.end {
-        run.run_until(end, work_max(session, TRACE_EVENTS_MAX), &mut record);
-    }
+    scenario.replay(work_max(session, TRACE_EVENTS_MAX), &mut record);
     let (meta, properties) = (session.meta(), scenario.setup.protocol.properties());
     let mut text = String::new();
     for event in &record.events {

@@ -4,7 +4,7 @@
 //! even through the work budget.
 
 use quorate_core::Tick;
-use quorate_simulator::{Detail, Record, Run, World};
+use quorate_simulator::{Detail, Record, World};
 
 use super::coroutine::run_to_completion;
 use super::goal::{Goal, GoalMonitor};
@@ -75,7 +75,7 @@ impl Exercise {
         if conditions.is_empty() {
             return None;
         }
-        let mut run = Run::new(self.setup(), &self.scenario(&judgment.actions).actions);
+        let mut run = self.scenario(&judgment.actions).start();
         if !self.run_setup(&mut run, WORK_MAX).await {
             return None;
         }

@@ -242,7 +242,7 @@ impl Exercise {
         student_actions: &[ScheduledAction],
         until: Tick,
     ) -> Judgment {
-        let run = Run::new(&self.setup, &self.scenario(student_actions).actions);
+        let run = self.scenario(student_actions).start();
         let mut judgment = self.replay(run, until.min(self.deadline()), WORK_MAX).await;
         judgment.rejection = self.exceeded_limit(&judgment.actions).or(judgment.rejection);
         if judgment.rejection.is_none()

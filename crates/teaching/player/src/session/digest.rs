@@ -2,7 +2,7 @@
 //! produces a different digest, it has diverged from the original run, and the user must be warned.
 
 use quorate_scenario::Scenario;
-use quorate_simulator::{Record, Run, Timestamp};
+use quorate_simulator::{Record, Timestamp};
 
 use super::Session;
 use super::start::EVENTS_MAX;
@@ -24,7 +24,7 @@ impl Session {
     pub fn open_at_start(mut scenario: Scenario) -> Self {
         let digest_differs =
             scenario.end.take().zip(scenario.digest).is_some_and(|(end, digest)| {
-                let mut run = Run::new(&scenario.setup, &scenario.actions);
+                let mut run = scenario.start();
                 run.run_until(end, EVENTS_MAX, &mut Record::default())
                     && run.world().digest() != digest
             });

@@ -93,7 +93,7 @@ mod tests {
                 let reloaded = Session::new_run(*protocol, scenario.setup.seed).scenario();
                 assert_eq!(reloaded.setup.seed, scenario.setup.seed, "{link}");
                 let mut record = Record::new(Detail::All);
-                let mut run = Run::new(&scenario.setup, &scenario.actions);
+                let mut run = scenario.start();
                 run.run_until(Timestamp::at(OPENING_END), u64::MAX, &mut record);
                 let rules = record.events.iter().flat_map(|it| &it.rules).map(|it| it.rule.id);
                 let rules: Vec<_> = rules.collect();

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use quorate_core::{AnyProtocol, Key, Mark, NodeId, Operation, Tick};
 use quorate_diagram::PanelCache;
 use quorate_scenario::{Scenario, opening, opening_actions};
-use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timeline, Timestamp};
+use quorate_simulator::{Action, Record, ScheduledAction, Setup, Timeline, Timestamp};
 
 use super::budget::{self, SeekPurpose};
 use super::{Session, textbook_case};
@@ -128,7 +128,8 @@ impl Session {
 /// Starts playback shortly before the first message, prompt or action of an opening, so that the
 /// user sees activity immediately.
 pub fn skip_idle_start(mut scenario: Scenario) -> Scenario {
-    let (mut run, mut record) = (Run::new(&scenario.setup, &scenario.actions), Record::default());
+    let mut run = scenario.start();
+    let mut record = Record::default();
     let has_opening = scenario.setup.protocol.opening().is_some();
     let has_message = (0..LOOKAHEAD_EVENTS).any(|_| {
         run.world().work() < LOOKAHEAD_WORK_MAX

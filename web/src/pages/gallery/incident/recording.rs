@@ -112,7 +112,7 @@ fn requests(scenario: &Scenario, language: Language) -> Vec<Label> {
 
 impl Trace {
     fn simulate(scenario: &Scenario, end: Timestamp, focus: Focus, language: Language) -> Self {
-        let mut run = Run::new(&scenario.setup, &scenario.actions);
+        let mut run = scenario.start();
         let mut nodes: Vec<Vec<Span>> = (0..scenario.setup.nodes).map(|_| Vec::new()).collect();
         let mut record = Record::new(Detail::All);
         let mut latest_rules = vec![None; nodes.len()];
