@@ -19,8 +19,7 @@ pub(super) fn event_text(event: &Event, meta: &'static Meta, language: Language)
     if let Some((_, text)) = event.violations.first() {
         return EventText { sentence: text.render(language), source: "" };
     }
-    let marked_rule = event.rules.iter().rfind(|fired| fired.rule.mark.is_some());
-    if let Some(fired) = marked_rule.or(event.rules.last()) {
+    if let Some(fired) = event.main_rule() {
         return EventText { sentence: fired.text.render(language), source: fired.rule.source };
     }
     let location = event.location.map(|location| location.to_string()).unwrap_or_default();

@@ -22,8 +22,7 @@ fn find(session: &Session, node: NodeId) -> Option<Decision<'_>> {
     let window = session.timeline().window();
     let past = window.events.iter().rev().skip_while(|it| it.number > session.world().events());
     past.filter(|event| event.location == Some(node)).find_map(|event| {
-        let rules = event.rules.iter().filter(|it| !it.rule.is_minor);
-        let fired = rules.max_by_key(|it| it.rule.mark.is_some())?;
+        let fired = event.main_rule().filter(|fired| !fired.rule.is_minor)?;
         let mut causes = std::iter::successors(Some(event), |it| window.find(it.cause));
         let trigger = causes.find(|it| !matches!(it.kind, EventKind::Written)).unwrap_or(event);
         Some(Decision { event, fired, trigger })

@@ -116,6 +116,7 @@ pub use pattern::{
 pub use random_stream::{RandomStream, StreamId};
 pub use record::{
     Detail, Event, EventKind, LossReason, Lost, LostWrite, NodeSnapshot, Record, SentMessage,
+    significance,
 };
 pub use run::Run;
 pub use run_history::{NoVerdict, RunHistory, WeakerModel};

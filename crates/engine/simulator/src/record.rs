@@ -273,6 +273,11 @@ impl Event {
         }
     }
 
+    /// The rule that best describes the event: the last one with the highest [`significance`].
+    pub fn main_rule(&self) -> Option<&RuleFired> {
+        self.rules.iter().max_by_key(|fired| significance(fired))
+    }
+
     /// True if the event has a timeline marker.
     #[must_use]
     pub fn has_marker(&self) -> bool {
@@ -280,4 +285,10 @@ impl Event {
             || self.rules.iter().any(|fired| fired.rule.mark.is_some())
             || matches!(&self.kind, EventKind::Action(action) if action.is_fault())
     }
+}
+
+/// Ranks the rules that could describe an event. A minor rule ranks below all others, and a
+/// timeline marker breaks a tie.
+pub const fn significance(fired: &RuleFired) -> (bool, bool) {
+    (!fired.rule.is_minor, fired.rule.mark.is_some())
 }

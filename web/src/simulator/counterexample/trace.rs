@@ -8,6 +8,7 @@ use quorate_player::{Session, Target};
 use quorate_scenario::{Scenario, describe_event};
 use quorate_simulator::{
     Action, Detail, DiskMode, Event, EventKind, PropertyStatus, Record, Verdict, ViolationSite,
+    significance,
 };
 
 use super::difference::Difference;
@@ -204,7 +205,7 @@ impl Step {
         // A script's printed line does not say what happened.
         let rules = rules.filter(|it| it.rule.id != "PRINTS");
         // An action on several nodes fires a rule on each, and no single rule describes it.
-        let rule = rules.max_by_key(|it| it.rule.mark.is_some()).filter(|_| self.node().is_some());
+        let rule = rules.max_by_key(|fired| significance(fired)).filter(|_| self.node().is_some());
         rule.map_or_else(|| self.trigger(meta, language), |it| it.text.render(language))
     }
 }

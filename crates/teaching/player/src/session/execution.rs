@@ -1,7 +1,7 @@
 //! Finds the rule that a node applied last, which the Algorithm tab highlights.
 
 use quorate_core::{Argument, NodeId, RuleFired};
-use quorate_simulator::Event;
+use quorate_simulator::{Event, significance};
 
 use super::Session;
 
@@ -82,8 +82,8 @@ impl Session {
         rules
     }
 
-    /// Returns a citation for the most significant matching rule in an event. As in the narration,
-    /// this is the last rule with a timeline marker or, if none has a marker, the last rule.
+    /// Returns a citation for the most significant matching rule in an event, which is chosen like
+    /// [`Event::main_rule`].
     pub fn cite(
         &self,
         event: &Event,
@@ -92,7 +92,7 @@ impl Session {
         let matching_applications =
             self.rule_applications(event).filter(|(it, fired)| matches(it.node, fired));
         matching_applications
-            .max_by_key(|(_, fired)| fired.rule.mark.is_some())
+            .max_by_key(|(_, fired)| significance(fired))
             .map(|(citation, _)| citation)
     }
 
@@ -138,6 +138,24 @@ mod tests {
             session.seek_event(number - 1);
         }
         assert!(events.len() > 2, "{events:?}");
+    }
+
+    #[test]
+    fn a_minor_rule_does_not_hide_an_earlier_rule_of_its_event() {
+        let mut session = Session::new_run(DEFAULT_PROTOCOL, 7);
+        session.seek(session.timeline().clock() + quorate_core::time::SECOND);
+        let mut checked = 0;
+        for event in &session.timeline().window().events {
+            let [.., earlier, last] = &event.rules[..] else { continue };
+            if last.rule.is_minor && !earlier.rule.is_minor {
+                let main = event.main_rule().expect("the event has rules").rule;
+                assert!(!main.is_minor, "{}", main.id);
+                let cited = session.cite(event, |_, fired| fired.rule == main);
+                assert_eq!(session.cite(event, |_, _| true), cited);
+                checked += 1;
+            }
+        }
+        assert!(checked > 0);
     }
 
     #[test]

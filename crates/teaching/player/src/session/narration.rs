@@ -52,7 +52,7 @@ impl Session {
             && let Some(event) = self.timeline.window().find(self.world().events())
             && event.timestamp.tick == self.timeline.clock()
             && lines.last().is_none_or(|line| line.event < event.number)
-            && let Some(fired) = event.rules.last()
+            && let Some(fired) = event.main_rule()
         {
             lines.drain(..lines.len().saturating_sub(2));
             lines.push(Line::new(event.number, fired.text, fired.rule.source));
