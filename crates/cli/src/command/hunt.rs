@@ -113,7 +113,9 @@ fn fails_without_bugs(shrinker: &Shrinker) -> bool {
     let Trial { setup, actions, end } = shrinker.trial();
     !setup.bugs.is_empty() && {
         let mut run = Run::new(&Setup { bugs: Bugs::default(), ..*setup }, actions);
-        run.run_until(Timestamp::at(end.tick + SECOND), u64::MAX, &mut Record::default());
+        let end = Timestamp::at(end.tick + SECOND);
+        run.run_until(end, u64::MAX, &mut Record::default());
+        run.finish(end);
         let verdict = run.world().verdicts().get(shrinker.violation().property);
         verdict.is_some_and(|it| it.status == PropertyStatus::Violated)
     }

@@ -31,7 +31,7 @@ pub(crate) static LINEARIZABILITY: Property = Property {
 };
 
 /// Each response takes time in proportion to the number of possible linearizations. Above this
-/// number, the check is left to [`World::finish_history_check`], so that playback stays smooth.
+/// number, the check is left to [`crate::Run::finish`], so that playback stays smooth.
 const LINEARIZATIONS_MAX: usize = 256;
 
 /// The ID of the property with this index in [`World::verdicts`], given the protocol's properties.

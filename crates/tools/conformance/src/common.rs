@@ -63,6 +63,7 @@ pub fn run_scenario(scenario: &Scenario) -> RunResult {
     let mut run = scenario.start();
     let has_ended = run.run_until(end_time(scenario), EVENTS_MAX, &mut Record::default());
     assert!(has_ended, "the run exceeded the event limit: {}", link(scenario));
+    run.finish(end_time(scenario));
     let world = run.world();
     let (digest, events) = (world.digest(), world.events());
     RunResult { digest, events, violated: violations(&run), halted: any_node_halted(&run) }

@@ -52,6 +52,7 @@ fn run_with_bug(protocol: &'static dyn AnyProtocol, bug: &Bug, seed: u64) -> Run
     println!("{}", link(&scenario));
     let mut run = scenario.start();
     run.run_until(end_time(&scenario), EVENTS_MAX, &mut Record::default());
+    run.finish(end_time(&scenario));
     run
 }
 

@@ -56,8 +56,7 @@ fn first_violation(trial: &Trial, goal: &Goal) -> Option<PropertyViolation> {
             return Some(*found);
         }
     }
-    // A liveness deadline may pass after the last event.
-    run.run_until(trial.end, 0, &mut Record::default());
+    run.finish(trial.end);
     record_violations(run.world(), &mut violations);
     violations.into_iter().find(|found| goal.properties().contains(&found.property))
 }

@@ -170,6 +170,7 @@ fn play_into(scenario: &Scenario, record: &mut Record) -> Run {
         "the run exceeded the event limit: {}",
         link(scenario)
     );
+    run.finish(end);
     run
 }
 

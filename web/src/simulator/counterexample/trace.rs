@@ -51,7 +51,8 @@ impl Trace {
         search_start: Option<Tick>,
     ) -> Option<Self> {
         let mut record = Record::new(Detail::All);
-        let run = scenario.replay(WORK_MAX, &mut record);
+        let mut run = scenario.replay(WORK_MAX, &mut record);
+        run.finish(scenario.end?);
         let mut verdicts = run.world().verdicts().iter();
         let verdict = verdicts
             .find(|it| it.property.id == property && it.status == PropertyStatus::Violated)
