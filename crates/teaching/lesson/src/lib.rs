@@ -31,6 +31,7 @@ mod lesson;
 pub mod pace;
 mod player;
 mod staging;
+mod step_position;
 mod storyboard;
 
 pub use annotations::CHOICES_MAX;
@@ -48,4 +49,5 @@ pub use lesson::{Lesson, RunSide, TriggeredStep};
 pub use pace::Pace;
 pub use player::{LessonPlayer, TimedStep};
 pub use staging::interned;
+pub use step_position::StepPosition;
 pub use storyboard::Storyboard;

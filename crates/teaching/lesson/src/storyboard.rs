@@ -5,7 +5,7 @@ use quorate_scenario::Scenario;
 use quorate_simulator::{Run, Timeline};
 
 use crate::player::EVENTS_MAX;
-use crate::{Lesson, LessonPlayer, Pace, RunSide, TimedStep};
+use crate::{Lesson, LessonPlayer, Pace, RunSide, StepPosition, TimedStep};
 
 /// A lesson that has been played to its end, with every requested action performed.
 pub struct Storyboard {
@@ -42,15 +42,17 @@ impl Storyboard {
     /// Seeks to the moment at which a step pauses. Does nothing if the step was not reached.
     pub fn seek_step(&mut self, index: usize) {
         let Some(step) = self.steps.get(index) else { return };
-        let is_alone = self.timelines.len() == 1;
+        let position = StepPosition {
+            side: step.step.side,
+            events: step.events,
+            clock: step.tick,
+            stops_before: self.lesson.stops_before(index),
+        };
+        let is_comparison = self.timelines.len() > 1;
         for (timeline, side) in self.timelines.iter_mut().zip([RunSide::First, RunSide::Second]) {
-            if side == step.step.side && self.lesson.stops_before(index) {
-                timeline.seek_position(step.events.saturating_sub(1), step.tick);
-            } else if is_alone {
-                timeline.seek_position(step.events, step.tick);
-            } else {
-                // Simultaneous events in different runs have no defined order.
-                timeline.seek(step.tick, EVENTS_MAX);
+            match position.events_shown(side, is_comparison) {
+                Some(events) => timeline.seek_position(events, step.tick),
+                None => _ = timeline.seek(step.tick, EVENTS_MAX),
             }
         }
     }

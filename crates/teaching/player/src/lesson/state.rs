@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use quorate_core::staging::Staging;
 use quorate_core::{NodeId, Tick};
-use quorate_lesson::{Lesson, LessonPrompt, LessonStep, RunSide, TimedStep, TriggeredStep};
+use quorate_lesson::{
+    Lesson, LessonPrompt, LessonStep, RunSide, StepPosition, TimedStep, TriggeredStep,
+};
 use quorate_simulator::{Action, Timeline, Timestamp};
 
 use super::transition::Transition;
@@ -34,17 +36,6 @@ pub(crate) struct LessonState {
 
 /// The position of each run: the branch, the event count and the time.
 pub(crate) type RunPositions = [Option<(usize, u64, Tick)>; 2];
-
-/// The point at which a step triggered.
-#[derive(Clone, Copy)]
-pub(crate) struct StepPosition {
-    pub(crate) side: RunSide,
-    /// The event count of that side, including the triggering event.
-    pub(crate) events: u64,
-    pub(crate) clock: Tick,
-    /// True if the step is shown just before the triggering event.
-    pub(crate) stops_before: bool,
-}
 
 #[derive(Clone)]
 struct ReachedStep {

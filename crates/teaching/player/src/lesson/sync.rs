@@ -3,10 +3,10 @@
 
 use quorate_core::Tick;
 use quorate_core::time::SECOND;
-use quorate_lesson::{Lesson, LessonPlayer, Pace, RunSide, TimedStep};
+use quorate_lesson::{Lesson, LessonPlayer, Pace, RunSide, StepPosition, TimedStep};
 use quorate_simulator::{Event, EventKind, Run, Timeline};
 
-use super::state::{Blocker, LessonState, RunPositions, StepPosition};
+use super::state::{Blocker, LessonState, RunPositions};
 use super::transition::Transition;
 use crate::session::EVENTS_MAX;
 use crate::{Player, Session};
@@ -104,13 +104,10 @@ impl Player {
         let is_comparison = self.is_comparison();
         for side in self.sides() {
             let session = self.session_mut(side);
-            let is_before = step.stops_before && step.side == side;
-            if is_before || !is_comparison {
-                let events = step.events.saturating_sub(is_before.into());
+            if let Some(events) = step.events_shown(side, is_comparison) {
                 session.timeline.seek_position(events, step.clock);
                 session.cancel_seek();
             } else {
-                // Positions within a tick are not comparable across runs, so go to its end.
                 session.seek(step.clock);
             }
         }
