@@ -1,7 +1,7 @@
-//! The lists at the end of a protocol's page. Each function returns `None` if its list is empty.
+//! The sections at the end of a protocol's page, which are generated from its metadata.
 
 use quorate_catalog::{CatalogExample, InputHelp, TABLE_COLUMNS, examples_of};
-use quorate_core::{AnyProtocol, Language, Meta, tr};
+use quorate_core::{AnyProtocol, Language, Meta, Phrase, phrase, tr};
 use quorate_scenario::{parameter_value, readable_script};
 
 use crate::html::escape;
@@ -9,11 +9,50 @@ use crate::{FAQ, faq};
 
 /// The ID of the section that lists a protocol's incidents.
 pub const INCIDENTS_SECTION: &str = "incidents";
-/// The ID of the section that lists common misconceptions.
-pub const MISCONCEPTIONS_SECTION: &str = "misconceptions";
+
+/// A section, whose ID is part of its URL.
+pub struct Appendix {
+    /// The ID used in URLs.
+    pub id: &'static str,
+    /// The title, as plain text.
+    pub title: &'static str,
+    /// What the section shows.
+    pub content: Content,
+}
+
+/// The body of an [`Appendix`]. Each front end renders the interactive ones itself.
+pub enum Content {
+    /// A list that is the same in the web app and on the plain page.
+    Html(String),
+    /// The protocol's lessons.
+    Lessons,
+    /// The protocol's properties and injectable bugs.
+    Properties,
+}
+
+/// The sections that are not empty, in reading order.
+pub fn all(protocol: &'static dyn AnyProtocol, language: Language) -> Vec<Appendix> {
+    let meta = protocol.meta();
+    let html = |list: Option<String>| list.map(Content::Html);
+    let all: [(_, &Phrase<0>, _); 9] = [
+        ("misconceptions", phrase!("Common misconceptions"), html(misconceptions(meta, language))),
+        ("questions", phrase!("Common questions"), html(questions(meta, language))),
+        ("lessons", phrase!("Lessons"), Some(Content::Lessons)),
+        ("comparisons", phrase!("Compare protocols"), html(comparisons(meta, language))),
+        ("bugs", phrase!("Properties and injectable bugs"), Some(Content::Properties)),
+        (INCIDENTS_SECTION, phrase!("Real-world incidents"), html(incidents(meta, language))),
+        ("inputs", phrase!("Commands and initial values"), html(inputs(protocol, language))),
+        ("settings", phrase!("Default settings"), html(settings(meta, language))),
+        ("sources", phrase!("Sources"), html(sources(meta))),
+    ];
+    let sections = all.into_iter().filter_map(|(id, title, content)| {
+        Some(Appendix { id, title: title.as_str(language), content: content? })
+    });
+    sections.collect()
+}
 
 /// Lists the common misconceptions about the protocol, with their corrections.
-pub fn misconceptions(meta: &Meta, language: Language) -> Option<String> {
+fn misconceptions(meta: &Meta, language: Language) -> Option<String> {
     faq::list(
         FAQ.iter().filter(|it| it.is_misconception && it.protocols.contains(&meta.id)),
         language,
@@ -21,7 +60,7 @@ pub fn misconceptions(meta: &Meta, language: Language) -> Option<String> {
 }
 
 /// Lists the common questions about the protocol, with their answers.
-pub fn questions(meta: &Meta, language: Language) -> Option<String> {
+fn questions(meta: &Meta, language: Language) -> Option<String> {
     faq::list(
         FAQ.iter().filter(|it| !it.is_misconception && it.protocols.contains(&meta.id)),
         language,
@@ -29,7 +68,7 @@ pub fn questions(meta: &Meta, language: Language) -> Option<String> {
 }
 
 /// Links to the protocol's incidents.
-pub fn incidents(meta: &Meta, language: Language) -> Option<String> {
+fn incidents(meta: &Meta, language: Language) -> Option<String> {
     list(quorate_catalog::incidents().filter(|it| it.protocol == meta.id).map(|it| {
         let link = link(&format!("#/gallery/incident/{}", it.id), it.title.as_str(language));
         format!(r#"<li>{link} <span class="faint">{}</span></li>"#, escape(it.report.system))
@@ -37,7 +76,7 @@ pub fn incidents(meta: &Meta, language: Language) -> Option<String> {
 }
 
 /// Links to the comparison table and to the side-by-side lessons.
-pub fn comparisons(meta: &Meta, language: Language) -> Option<String> {
+fn comparisons(meta: &Meta, language: Language) -> Option<String> {
     let lessons =
         examples_of(CatalogExample::COMPARISON).filter(|it| it.protocols().any(|id| id == meta.id));
     let lessons = lessons.map(|it| {
@@ -50,7 +89,7 @@ pub fn comparisons(meta: &Meta, language: Language) -> Option<String> {
 }
 
 /// Lists the default settings.
-pub fn settings(meta: &Meta, language: Language) -> Option<String> {
+fn settings(meta: &Meta, language: Language) -> Option<String> {
     list(meta.parameters.iter().map(|parameter| {
         format!(
             "<li class=\"setting\"><span>{} <code class=\"faint\">{}</code></span>\
@@ -63,7 +102,7 @@ pub fn settings(meta: &Meta, language: Language) -> Option<String> {
 }
 
 /// Lists a script's commands and initial values, followed by its opening.
-pub fn inputs(protocol: &'static dyn AnyProtocol, language: Language) -> Option<String> {
+fn inputs(protocol: &'static dyn AnyProtocol, language: Language) -> Option<String> {
     let mut entries = InputHelp::commands(protocol, language);
     entries.extend(InputHelp::initial_values(protocol, language));
     let mut html = list(entries.iter().map(|InputHelp { syntax, description, example }| {
@@ -86,7 +125,7 @@ pub fn inputs(protocol: &'static dyn AnyProtocol, language: Language) -> Option<
 }
 
 /// Lists the bibliography. An entry that contains a URL is rendered as a link.
-pub fn sources(meta: &Meta) -> Option<String> {
+fn sources(meta: &Meta) -> Option<String> {
     list(meta.sources.iter().map(|source| {
         let source = escape(source);
         match source.split([' ', ',']).find(|word| word.starts_with("https://")) {

@@ -3,8 +3,8 @@
 use eyre::{OptionExt, Result, eyre};
 use minijinja::{Value, context};
 use quorate_catalog::{CatalogExample, Listing, example, examples_of};
-use quorate_core::{AnyProtocol, Language, Meta, phrase, tr};
-use quorate_reference_html::appendix::{self, INCIDENTS_SECTION, MISCONCEPTIONS_SECTION};
+use quorate_core::{AnyProtocol, Language, Meta};
+use quorate_reference_html::appendix::{self, Appendix, Content};
 use quorate_reference_html::html::paragraphs;
 use quorate_reference_html::{Recording, Reference, algorithm};
 use quorate_scenario::find_protocol;
@@ -62,10 +62,9 @@ fn page(protocol: &'static dyn AnyProtocol, language: Language) -> Result<Page> 
             lessons => Value::from_iter(lessons),
             sections => Value::from_iter(sections),
             normal_case => normal_case(reference, language)?,
-            properties_title => tr!(language, "Properties and injectable bugs"),
             properties => Value::from_iter(properties),
-            appendices => appendices(protocol, language),
             related => related_protocols(meta, language)?,
+            ..appendices(protocol, language)
         },
     })
 }
@@ -106,25 +105,19 @@ fn normal_case(reference: &Reference, language: Language) -> Result<Value> {
     Ok(context! { wide, narrow, caption => recording.caption(language) })
 }
 
+/// The template places the lessons and the properties itself, so it needs only their titles.
 fn appendices(protocol: &'static dyn AnyProtocol, language: Language) -> Value {
-    let meta = protocol.meta();
-    let all = [
-        (
-            MISCONCEPTIONS_SECTION,
-            phrase!("Common misconceptions"),
-            appendix::misconceptions(meta, language),
-        ),
-        ("questions", phrase!("Common questions"), appendix::questions(meta, language)),
-        ("comparisons", phrase!("Compare protocols"), appendix::comparisons(meta, language)),
-        (INCIDENTS_SECTION, phrase!("Real-world incidents"), appendix::incidents(meta, language)),
-        ("inputs", phrase!("Commands and initial values"), appendix::inputs(protocol, language)),
-        ("settings", phrase!("Default settings"), appendix::settings(meta, language)),
-        ("sources", phrase!("Sources"), appendix::sources(meta)),
-    ];
-    let sections = all.into_iter().filter_map(|(id, title, html)| {
-        Some(context! { id, title => title.as_str(language), html => html? })
-    });
-    sections.collect()
+    let mut appendices = Vec::new();
+    let mut lessons_title = "";
+    let mut properties_title = "";
+    for Appendix { id, title, content } in appendix::all(protocol, language) {
+        match content {
+            Content::Html(html) => appendices.push(context! { id, title, html }),
+            Content::Lessons => lessons_title = title,
+            Content::Properties => properties_title = title,
+        }
+    }
+    context! { appendices, lessons_title, properties_title }
 }
 
 /// The protocols of the same family, and those that a lesson compares with this one.

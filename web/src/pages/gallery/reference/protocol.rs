@@ -2,11 +2,8 @@
 
 use gloo::utils::document;
 use quorate_catalog::{COURSE, CourseLab};
-use quorate_core::{AnyProtocol, Bug, Language, Phrase, Property, phrase, tr};
-use quorate_reference_html::appendix::{
-    INCIDENTS_SECTION, MISCONCEPTIONS_SECTION, comparisons, incidents, inputs, misconceptions,
-    questions, settings, sources,
-};
+use quorate_core::{AnyProtocol, Bug, Language, Property, tr};
+use quorate_reference_html::appendix::{self, Appendix, Content};
 use quorate_reference_html::{Reference, Section, algorithm};
 use yew::{Html, MouseEvent, html};
 
@@ -35,7 +32,14 @@ pub(super) fn protocol_page(protocol: &'static dyn AnyProtocol, app: &AppContext
     let (meta, language) = (protocol.meta(), app.language());
     let progress = Progress::new(meta.id, &completed_lessons());
     let mut page_sections = reference_sections(protocol, language);
-    page_sections.extend(appendices(protocol, &progress, app));
+    for Appendix { id, title, content } in appendix::all(protocol, language) {
+        let content = match content {
+            Content::Html(html) => markup(html),
+            Content::Lessons => progress.lesson_list(language),
+            Content::Properties => properties(protocol, app),
+        };
+        page_sections.push(PageSection { id, title, is_nested: false, content });
+    }
     let link = |section: &str| GalleryPage::Section { protocol: meta.id, section }.fragment();
     html! {
         <article class="reference protocol-page" key={meta.id}>
@@ -145,35 +149,6 @@ fn reference_sections(protocol: &dyn AnyProtocol, language: Language) -> Vec<Pag
     page_sections
         .insert(sections.iter().take_while(|it| it.id != CORRECTNESS_SECTION).count(), listing);
     page_sections
-}
-
-/// Builds the sections that are generated from the protocol's metadata. Empty sections are omitted.
-fn appendices(
-    protocol: &'static dyn AnyProtocol,
-    progress: &Progress,
-    app: &AppContext,
-) -> impl Iterator<Item = PageSection> + use<> {
-    let (meta, language) = (protocol.meta(), app.language());
-    let list = |html: Option<String>| html.map(markup);
-    let lessons = progress.lesson_list(language);
-    let all: [(_, &Phrase<0>, _); 9] = [
-        (
-            MISCONCEPTIONS_SECTION,
-            phrase!("Common misconceptions"),
-            list(misconceptions(meta, language)),
-        ),
-        ("questions", phrase!("Common questions"), list(questions(meta, language))),
-        ("lessons", phrase!("Lessons"), Some(lessons)),
-        ("comparisons", phrase!("Side by side"), list(comparisons(meta, language))),
-        ("bugs", phrase!("Properties and injectable bugs"), Some(properties(protocol, app))),
-        (INCIDENTS_SECTION, phrase!("Real-world incidents"), list(incidents(meta, language))),
-        ("inputs", phrase!("Commands and initial values"), list(inputs(protocol, language))),
-        ("settings", phrase!("Default settings"), list(settings(meta, language))),
-        ("sources", phrase!("Sources"), list(sources(meta))),
-    ];
-    all.into_iter().filter_map(move |(id, title, content)| {
-        Some(PageSection { id, title: title.as_str(language), is_nested: false, content: content? })
-    })
 }
 
 /// Lists the properties, starting with those that have injectable bugs. Each bug appears under the
