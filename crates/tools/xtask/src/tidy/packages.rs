@@ -224,6 +224,31 @@ fn is_protocol(name: &str) -> bool {
     name.starts_with("quorate-") && DEPENDENCY_RULES.iter().all(|(package, _)| *package != name)
 }
 
+/// The folders of `crates`, from the bottom layer to the top. The tools and the front ends are
+/// above all of them.
+const FOLDERS: &[&str] = &["engine", "verify", "protocols", "custom-protocol", "teaching"];
+
+/// Tests and build scripts are exempt, because they use the tools.
+#[test]
+fn no_dependency_points_to_a_higher_folder() {
+    let mut violations = Vec::new();
+    for member in members() {
+        let manifest = relative_path(member["manifest_path"].as_str().unwrap_or_default());
+        for dependency in array(&member["dependencies"]).filter(|it| it["kind"].is_null()) {
+            let Some(folder) = dependency["path"].as_str().map(relative_path) else { continue };
+            if layer_of(&folder) > layer_of(&manifest) {
+                violations.push(format!("{manifest}: {folder} is in a higher layer"));
+            }
+        }
+    }
+    assert_none(violations);
+}
+
+fn layer_of(path: &str) -> usize {
+    let is_inside = |folder| Path::new(path).starts_with(Path::new("crates").join(folder));
+    FOLDERS.iter().position(is_inside).unwrap_or(FOLDERS.len())
+}
+
 #[test]
 fn packages_inherit_workspace_lints() {
     let manifests = files().filter(|file| file.path.ends_with("Cargo.toml"));
