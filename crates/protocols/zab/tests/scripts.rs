@@ -36,6 +36,18 @@ fn log(run: &Run, node: NodeId) -> String {
     base.into_iter().chain(log.cells.iter().map(format_cell)).collect::<Vec<_>>().join(" ")
 }
 
+/// The seed draws an observer with a transaction of epoch 3, which the only voter never led. Such a
+/// link still opens, with a warning, but its violations are not the protocol's fault.
+#[test]
+fn random_settings_skip_an_unreachable_state_that_links_accept() {
+    let link = "1.zab.n5.c2.x2675425426.d5-50.Ptick-50.Psynclimit-3.Pfinalwait-50.Pobservers-4.\
+                Pgroups-3.Pfromdisk-0~0.init.A.2-2_a4~0.init.B.2-3~700.end";
+    let scenario = decode(link, &[ZAB.0]).expect("a released link").scenario;
+    assert!(scenario.initial_state_warning().is_some());
+    assert!(violations(&play(&scenario)).contains(&"Agreement"));
+    quorate_conformance::settings::check_random_settings(ZAB.0, scenario.setup.seed);
+}
+
 #[test]
 fn election_picks_best_vote_and_resets_counter() {
     let elected = ZAB.run_example_until("election", 890);

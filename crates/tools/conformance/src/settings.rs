@@ -1,5 +1,5 @@
 //! Checks that the properties report no false positives. With no bug enabled, every property must
-//! hold for any settings, initial durable state and network delays, even if the settings change
+//! hold for any settings, reachable initial state and network delays, even if the settings change
 //! during the run.
 
 use quorate_core::random::{Purpose, Random, between};
@@ -15,7 +15,14 @@ use quorate_test_tiers::seeds;
 const SCALE_FACTOR_MAX: u64 = 8;
 
 pub fn random_settings_violate_no_property_for_any_seed(protocol: &'static dyn AnyProtocol) {
-    for scenario in seeds(6, 150).filter_map(|seed| generate_scenario(protocol, seed)) {
+    for seed in seeds(6, 150) {
+        check_random_settings(protocol, seed);
+    }
+}
+
+/// Checks the run that one seed generates, if it is valid.
+pub fn check_random_settings(protocol: &'static dyn AnyProtocol, seed: u64) {
+    if let Some(scenario) = generate_scenario(protocol, seed) {
         play_checked(&scenario);
     }
 }
@@ -77,7 +84,7 @@ impl Sampler {
 }
 
 /// Generates a run with random settings, initial durable state and faults. The settings may also
-/// change during the run. Returns `None` if the setup is invalid.
+/// change during the run. Returns `None` if the setup is invalid or the state is unreachable.
 fn generate_scenario(protocol: &'static dyn AnyProtocol, seed: u64) -> Option<Scenario> {
     let mut sampler = Sampler { random: Random::new(seed), count: 0 };
     let meta = protocol.meta();
@@ -114,5 +121,10 @@ fn generate_scenario(protocol: &'static dyn AnyProtocol, seed: u64) -> Option<Sc
     ScheduledAction::sort(&mut trial.actions);
     let scenario = Scenario::new(trial.setup);
     let scenario = Scenario { actions: trial.actions, end: Some(trial.end), ..scenario };
-    scenario.validation_error().is_none().then_some(scenario)
+    // Some unreachable states only get a warning, so that released links still open. A protocol
+    // guarantees nothing from such a state.
+    if scenario.validation_error().is_some() || scenario.initial_state_warning().is_some() {
+        return None;
+    }
+    Some(scenario)
 }
