@@ -8,12 +8,14 @@
 //! | `runs.txt` | Name, link, violated properties and trace digests, from release 1fe78828 on |
 //! | `scripts.txt` | Name and text of a script whose link is in `runs.txt`; `;` ends a line |
 //! | `compressed.txt` | Name, compressed link and the link inside it |
+//! | `rules.txt` | A protocol that is written in Rust and one rule ID, from release 1.5.0 on |
 //! | `weeks.txt` | A lesson of each week of the syllabus, in order, from release 1.1.0 on |
 //! | `variants.txt` | An exercise and the digests that `assignments/variants.rs` checks |
 //!
-//! Before a release, add scripts that use its new syntax, and append the new runs with
-//! `RECORD=1 cargo test -p quorate-tests --test workspace released::`. If you correct a protocol or
-//! a verdict, edit the affected lines by hand and list the correction in the changelog.
+//! Before a release, add scripts that use its new syntax, and append the new runs, rules and
+//! variants with `RECORD=1 cargo test -p quorate-tests --test workspace released_`. If you correct
+//! a protocol or a verdict, edit the affected lines by hand and list the correction in the
+//! changelog.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -64,6 +66,25 @@ fn released_scripts_keep_their_meaning() {
 fn released_compressed_links_keep_their_meaning() {
     for [name, compressed, plain] in include_str!("released/compressed.txt").lines().map(fields) {
         assert_eq!(link(&parse_released(name, compressed)), plain, "{name}");
+    }
+}
+
+/// Traces and teachers' lessons refer to rules by ID.
+#[test]
+fn released_rules_keep_their_ids() {
+    let released = include_str!("released/rules.txt");
+    let mut current = Vec::new();
+    for meta in PROTOCOLS.iter().map(|protocol| protocol.meta()) {
+        current.extend(meta.rules.iter().map(|rule| format!("{}\t{}", meta.id, rule.id)));
+    }
+    for line in released.lines() {
+        assert!(current.iter().any(|rule| rule == line), "the rule was removed: {line}");
+    }
+    if std::env::var_os("RECORD").is_some() {
+        current.retain(|rule| released.lines().all(|line| line != rule));
+        let lines: String = current.into_iter().map(|rule| rule + "\n").collect();
+        fs::write(repository().join("tests/released/rules.txt"), [released, &lines].concat())
+            .expect("failed to write rules");
     }
 }
 

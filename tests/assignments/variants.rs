@@ -278,19 +278,30 @@ fn script_of(exercise: &Exercise) -> String {
 }
 
 /// Each line of the record has an exercise, the digest of its variants, and the digest of the runs
-/// and goals that three students get. Append a line for each new exercise before a release.
+/// and goals that three students get. `RECORD=1` appends the exercises that have no line.
 #[test]
 fn released_variants_give_each_student_the_same_run() {
-    for line in include_str!("../released/variants.txt").lines() {
-        let id = line.split('\t').next().expect("an ID");
-        let published = publish(&format!("[[item]]\nexercise = 'exercise/{id}'"));
-        let runs = ["s310", "1001", "20270104"].map(|student| {
-            let task = tasks(&published, student).remove(0);
-            let exercise = exercise(&task);
-            let link = quorate_scenario::link(&exercise.scenario(&[]));
-            format!("{link} {} {}", exercise.start, exercise.authored_goal.condition)
-        });
-        let [pool, chosen] = [exercise_variants(id), &runs.join(" ")].map(|it| Digest::of(&it));
-        assert_eq!(format!("{id}\t{pool:016x}\t{chosen:016x}"), line, "{runs:?}");
+    let released = include_str!("../released/variants.txt");
+    let id_of = |line: &'static str| line.split('\t').next().expect("an ID");
+    if std::env::var_os("RECORD").is_some() {
+        let new = goal_exercise_ids().filter(|id| released.lines().all(|line| id_of(line) != *id));
+        let lines: String = new.map(|id| variant_record(id) + "\n").collect();
+        let path = quorate_tests::repository().join("tests/released/variants.txt");
+        std::fs::write(path, [released, &lines].concat()).expect("failed to write variants");
     }
+    for line in released.lines() {
+        assert_eq!(variant_record(id_of(line)), line);
+    }
+}
+
+fn variant_record(id: &str) -> String {
+    let published = publish(&format!("[[item]]\nexercise = 'exercise/{id}'"));
+    let runs = ["s310", "1001", "20270104"].map(|student| {
+        let task = tasks(&published, student).remove(0);
+        let exercise = exercise(&task);
+        let link = quorate_scenario::link(&exercise.scenario(&[]));
+        format!("{link} {} {}", exercise.start, exercise.authored_goal.condition)
+    });
+    let [pool, chosen] = [exercise_variants(id), &runs.join(" ")].map(|it| Digest::of(&it));
+    format!("{id}\t{pool:016x}\t{chosen:016x}")
 }

@@ -49,7 +49,7 @@ impl<'a> Invocation<'a> {
         let output = quorate(self.arguments);
         let mut keys = BTreeSet::new();
         let text = String::from_utf8(output.stdout).expect("valid UTF-8");
-        if let Ok(value) = serde_json::from_str::<Value>(&text) {
+        if let Ok(value) = parse_json(self.arguments, &text) {
             collect_keys(&value, "", &mut keys);
         } else if self.arguments.ends_with("--csv") {
             let header = text.trim_start_matches('\u{feff}').lines().next().unwrap_or_default();
@@ -78,8 +78,17 @@ fn quorate(arguments: &str) -> Output {
 
 fn json_output(arguments: &str) -> Value {
     let output = quorate(arguments);
-    serde_json::from_slice(&output.stdout)
+    parse_json(arguments, &String::from_utf8_lossy(&output.stdout))
         .unwrap_or_else(|_| panic!("{arguments}: {}", String::from_utf8_lossy(&output.stderr)))
+}
+
+/// Parses the output of an invocation. An NDJSON trace becomes an array of its lines.
+fn parse_json(arguments: &str, text: &str) -> serde_json::Result<Value> {
+    if arguments.ends_with("--format ndjson") {
+        text.lines().map(serde_json::from_str::<Value>).collect()
+    } else {
+        serde_json::from_str(text)
+    }
 }
 
 /// Splits a file into invocations, and returns the arguments and the recorded output of each.
@@ -144,15 +153,15 @@ fn released_ids_ranges_and_defaults_are_preserved() {
     }
 }
 
-/// The fixture contains a solution and a failed attempt for every built-in exercise and quiz, and
-/// for one custom exercise.
+/// The fixture contains a solution and a failed attempt for the early exercises and quizzes, and
+/// for one custom exercise. [`TABLES`] has the later exercises.
 #[test]
 fn released_submissions_keep_their_grades() {
     assert_table("grade submissions.csv --csv", GRADES);
 }
 
 /// `assignment/homework.toml` has every type of item, and `assignment/exercises.txt` solves a
-/// variant of every built-in exercise. `custom/api.rhai` exercises the API for custom protocols.
+/// variant of each of the first 22 exercises. `custom/api.rhai` exercises the API for custom protocols.
 #[test]
 fn released_files_keep_their_ids_verdicts_and_grades() {
     for (arguments, released) in recorded_outputs(VALUES) {
