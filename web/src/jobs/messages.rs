@@ -3,6 +3,7 @@
 use quorate_core::PerLanguage;
 use quorate_experiment::Sample;
 use quorate_guided_labs::{Depth, TestReport, UnitResult};
+use quorate_model_checker::{Conclusion, Status};
 use serde::{Deserialize, Serialize};
 
 /// A request to start a job.
@@ -178,14 +179,14 @@ pub(crate) struct RandomTestViolation {
 /// The results of model checking so far.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct ModelCheckReport {
-    pub(crate) status: ModelCheckStatus,
+    pub(crate) status: Status,
     pub(crate) generated: u64,
     pub(crate) distinct: u64,
     pub(crate) depth: u32,
     pub(crate) frontier: u64,
     pub(crate) megabytes: u64,
-    /// The status of each property, by property ID.
-    pub(crate) properties: Vec<(String, PropertyStatus)>,
+    /// The result for each property, by property ID.
+    pub(crate) properties: Vec<(String, Conclusion)>,
     /// True if the search found no state in which the protocol has made progress. The safety
     /// properties may then be vacuously true.
     pub(crate) may_be_vacuous: bool,
@@ -202,35 +203,6 @@ pub(crate) struct ModelCheckReport {
 
 /// A string in each language, indexed by [`quorate_core::Language`].
 type Translations = PerLanguage<String>;
-
-/// The status of model checking, including the reason for stopping.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum ModelCheckStatus {
-    Running,
-    /// All states within the bounds were visited.
-    Complete,
-    Violated,
-    DepthBound,
-    StatesBound,
-    MemoryBound,
-    /// Some of a node's nondeterministic choices were not explored.
-    ChoicesBound,
-    /// The random walks reached their step limit.
-    WalksDone,
-}
-
-/// The serializable form of a [`quorate_model_checker::Conclusion`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum PropertyStatus {
-    Holds,
-    NotViolatedSoFar,
-    Violated,
-    Occurred,
-    NeverOccurred,
-    NotSeenSoFar,
-    NotChecked,
-    NotApplicable,
-}
 
 /// A path to a state that violates a property.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

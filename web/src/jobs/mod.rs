@@ -32,8 +32,8 @@ use crate::platform::deferred::UiChunk;
 use crate::platform::needs::Needs;
 pub(crate) use messages::{
     ExperimentRequest, FaultLevel, JobProgress, JobReport, JobRequest, LabTestsRequest,
-    ModelCheckBounds, ModelCheckReport, ModelCheckRequest, ModelCheckStatus, PropertyStatus,
-    RandomTestPhase, RandomTestReport, RandomTestRequest, SearchOrder, WorkerMessage,
+    ModelCheckBounds, ModelCheckReport, ModelCheckRequest, RandomTestPhase, RandomTestReport,
+    RandomTestRequest, SearchOrder, WorkerMessage,
 };
 pub(crate) use use_job::{JobHandle, JobPhase, JobState, use_job};
 
@@ -122,6 +122,7 @@ pub(crate) fn start(request: &JobRequest) -> StartResult {
 mod tests {
     use quorate_catalog::{DEFAULT_PROTOCOL, PROTOCOLS};
     use quorate_experiment::{EXPERIMENTS, ExperimentRun};
+    use quorate_model_checker::{Bound, Conclusion, Status};
     use quorate_scenario::{Scenario, decode, script};
     use quorate_simulator::Setup;
 
@@ -234,11 +235,11 @@ mod tests {
     fn exploration_reports_all_properties_and_bound() {
         for order in [SearchOrder::BreadthFirst, SearchOrder::DepthFirst] {
             let report = explore(order, BOUNDS);
-            assert_eq!(report.status, ModelCheckStatus::StatesBound, "{order:?}");
+            assert_eq!(report.status, Status::Bounded(Bound::States), "{order:?}");
             assert!(report.distinct >= 300 && report.frontier > 0);
             assert_eq!(report.properties.len(), DEFAULT_PROTOCOL.properties().len());
-            assert_eq!(report.properties[0].1, PropertyStatus::NotViolatedSoFar);
-            assert!(report.properties.iter().all(|(_, status)| *status != PropertyStatus::Holds));
+            assert_eq!(report.properties[0].1, Conclusion::NotViolatedSoFar);
+            assert!(report.properties.iter().all(|(_, status)| *status != Conclusion::Holds));
         }
     }
 
@@ -252,7 +253,7 @@ mod tests {
     fn random_walks_stop_at_state_limit() {
         let bounds = ModelCheckBounds { states: 900, depth: 20, ..BOUNDS };
         let report = explore(SearchOrder::RandomWalks, bounds);
-        assert_eq!(report.status, ModelCheckStatus::WalksDone);
+        assert_eq!(report.status, Status::Bounded(Bound::Walks));
         assert!((900..2_000).contains(&report.generated), "{report:?}");
         assert!(report.depth > 5);
     }

@@ -2,12 +2,11 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
-use quorate_model_checker::{Bound, Conclusion, Exploration, Limits, Search, StateSpace, Status};
+use quorate_model_checker::{Bound, Exploration, Limits, Search, StateSpace, Status};
 use quorate_scenario::{Scenario, decode, script};
 
 use super::messages::ModelCheckViolation;
-use super::{Job, JobReport, ModelCheckReport, ModelCheckRequest, ModelCheckStatus};
-use super::{PropertyStatus, SearchOrder};
+use super::{Job, JobReport, ModelCheckReport, ModelCheckRequest, SearchOrder};
 use crate::platform::browser::memory_used;
 
 /// The number of states visited per call to `advance`.
@@ -77,35 +76,16 @@ impl Job for ModelCheckJob {
 
     fn report(&mut self) -> JobReport {
         let progress = self.exploration.progress();
-        let properties = self.exploration.conclusions().map(|(property, conclusion)| {
-            let status = match conclusion {
-                Conclusion::Holds => PropertyStatus::Holds,
-                Conclusion::NotViolatedSoFar => PropertyStatus::NotViolatedSoFar,
-                Conclusion::Violated => PropertyStatus::Violated,
-                Conclusion::Occurred => PropertyStatus::Occurred,
-                Conclusion::NeverOccurred => PropertyStatus::NeverOccurred,
-                Conclusion::NotSeenSoFar => PropertyStatus::NotSeenSoFar,
-                Conclusion::NotApplicable => PropertyStatus::NotApplicable,
-                Conclusion::NotChecked | Conclusion::Undecided => PropertyStatus::NotChecked,
-            };
-            (property.id.to_owned(), status)
-        });
+        let conclusions = self.exploration.conclusions();
+        let properties =
+            conclusions.map(|(property, conclusion)| (property.id.to_owned(), conclusion));
         let scope = self.exploration.scope();
         let not_checked = self
             .exploration
             .not_checked()
             .map(|(id, reason)| (id.to_owned(), Language::ALL.map(|it| reason.render(it))));
         JobReport::ModelCheck(ModelCheckReport {
-            status: match self.status {
-                Status::Running => ModelCheckStatus::Running,
-                Status::Complete => ModelCheckStatus::Complete,
-                Status::Violated => ModelCheckStatus::Violated,
-                Status::Bounded(Bound::Depth) => ModelCheckStatus::DepthBound,
-                Status::Bounded(Bound::States) => ModelCheckStatus::StatesBound,
-                Status::Bounded(Bound::Bytes) => ModelCheckStatus::MemoryBound,
-                Status::Bounded(Bound::Choices) => ModelCheckStatus::ChoicesBound,
-                Status::Bounded(Bound::Walks) => ModelCheckStatus::WalksDone,
-            },
+            status: self.status,
             generated: progress.generated,
             distinct: progress.distinct,
             depth: progress.depth,

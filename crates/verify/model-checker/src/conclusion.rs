@@ -2,11 +2,12 @@
 
 use quorate_core::{Phrase, PropertyKind};
 use quorate_simulator::PropertyStatus;
+use serde::{Deserialize, Serialize};
 
 use crate::checker::Verdict;
 
 /// The result of a search for one property. It is valid only within the search's fault budgets.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Conclusion {
     /// The search was exhaustive and found no violation.
     Holds,

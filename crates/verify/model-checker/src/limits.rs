@@ -1,5 +1,7 @@
 //! Fault budgets, search bounds and search status.
 
+use serde::{Deserialize, Serialize};
+
 /// The order in which states are visited.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Search {
@@ -104,7 +106,7 @@ impl Limits {
 }
 
 /// The bound that stopped a search.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Bound {
     /// Some states were left unexpanded at the depth bound.
     Depth,
@@ -119,7 +121,7 @@ pub enum Bound {
 }
 
 /// The status of a search.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Status {
     /// The search has not finished.
     Running,

@@ -2,6 +2,7 @@
 
 use quorate_catalog::search_default;
 use quorate_core::{Argument, Meta, Phrase, phrase, text, tr};
+use quorate_model_checker::{Bound, Conclusion, Status};
 use quorate_player::Session;
 use quorate_scenario::{Scenario, script};
 use quorate_simulator::Setup;
@@ -13,7 +14,7 @@ use super::target::{FormProps, Target, bug_suggestion};
 use super::verdict::tested;
 use crate::jobs::{
     JobReport, JobRequest, JobState, ModelCheckBounds, ModelCheckReport, ModelCheckRequest,
-    ModelCheckStatus, PropertyStatus, SearchOrder,
+    SearchOrder,
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::counterexample::{Viewer, use_viewer};
@@ -235,37 +236,37 @@ fn result(sim: &SimulatorContext, viewer: &Viewer, state: &JobState) -> Html {
     let depth_first = matches!(state.request.as_deref(),
         Some(JobRequest::ModelCheck(request)) if request.order == SearchOrder::DepthFirst);
     let text = match report.status {
-        ModelCheckStatus::Running if state.is_busy() => tr!(sim, "Checking…" as verification),
-        ModelCheckStatus::Running | ModelCheckStatus::Violated => "",
-        ModelCheckStatus::Complete if report.is_inconclusive => {
+        Status::Running if state.is_busy() => tr!(sim, "Checking…" as verification),
+        Status::Running | Status::Violated => "",
+        Status::Complete if report.is_inconclusive => {
             tr!(
                 sim,
                 "The result is unknown. The search finished, but some properties were not checked."
             )
         }
-        ModelCheckStatus::Complete => tr!(
+        Status::Complete => tr!(
             sim,
             "All interleavings within these bounds were checked. No violation was found. Liveness \
              was not checked."
         ),
-        ModelCheckStatus::DepthBound if depth_first => tr!(
+        Status::Bounded(Bound::Depth) if depth_first => tr!(
             sim,
             "No violation was found within the depth limit. Depth-first search may have skipped \
              some states."
         ),
-        ModelCheckStatus::DepthBound => {
+        Status::Bounded(Bound::Depth) => {
             tr!(sim, "All interleavings up to this depth were checked. No violation was found.")
         }
-        ModelCheckStatus::StatesBound => {
+        Status::Bounded(Bound::States) => {
             tr!(sim, "State limit reached. No violation has been found so far.")
         }
-        ModelCheckStatus::MemoryBound => {
+        Status::Bounded(Bound::Bytes) => {
             tr!(sim, "Memory limit reached. No violation has been found so far.")
         }
-        ModelCheckStatus::ChoicesBound => {
+        Status::Bounded(Bound::Choices) => {
             tr!(sim, "No violation was found, but some nondeterministic choices were not explored.")
         }
-        ModelCheckStatus::WalksDone => {
+        Status::Bounded(Bound::Walks) => {
             tr!(sim, "The random walks found no violation. This does not prove correctness.")
         }
     };
@@ -343,18 +344,16 @@ fn vacuity_warning(sim: &SimulatorContext) -> Html {
     }
 }
 
-fn property(sim: &SimulatorContext, id: &str, status: PropertyStatus) -> Html {
-    let (class, text) = match status {
-        PropertyStatus::Violated => ("is-broken", phrase!("violated")),
-        PropertyStatus::Holds => ("is-good", phrase!("holds")),
-        PropertyStatus::NotViolatedSoFar => {
-            ("is-open", phrase!("not violated so far" as verification))
-        }
-        PropertyStatus::Occurred => ("is-open", phrase!("occurred")),
-        PropertyStatus::NeverOccurred => ("is-open", phrase!("never occurred")),
-        PropertyStatus::NotSeenSoFar => ("is-open", phrase!("not observed so far")),
-        PropertyStatus::NotChecked => ("is-open", phrase!("not checked")),
-        PropertyStatus::NotApplicable => ("is-open", phrase!("not applicable")),
+fn property(sim: &SimulatorContext, id: &str, conclusion: Conclusion) -> Html {
+    let (class, text) = match conclusion {
+        Conclusion::Violated => ("is-broken", phrase!("violated")),
+        Conclusion::Holds => ("is-good", phrase!("holds")),
+        Conclusion::NotViolatedSoFar => ("is-open", phrase!("not violated so far" as verification)),
+        Conclusion::Occurred => ("is-open", phrase!("occurred")),
+        Conclusion::NeverOccurred => ("is-open", phrase!("never occurred")),
+        Conclusion::NotSeenSoFar => ("is-open", phrase!("not observed so far")),
+        Conclusion::NotChecked | Conclusion::Undecided => ("is-open", phrase!("not checked")),
+        Conclusion::NotApplicable => ("is-open", phrase!("not applicable")),
     };
     html! { <><dt {class}>{ id }</dt><dd {class}>{ sim.tr(text) }</dd></> }
 }
