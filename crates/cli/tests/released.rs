@@ -161,7 +161,7 @@ fn released_submissions_keep_their_grades() {
 }
 
 /// `assignment/homework.toml` has every type of item, and `assignment/exercises.txt` solves a
-/// variant of each of the first 22 exercises. `custom/api.rhai` exercises the API for custom protocols.
+/// variant of each of the first 22 exercises. `custom/api*.rhai` use the API for custom protocols.
 #[test]
 fn released_files_keep_their_ids_verdicts_and_grades() {
     for (arguments, released) in recorded_outputs(VALUES) {
