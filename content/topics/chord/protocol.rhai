@@ -436,7 +436,7 @@ fn eventually_lookups_and_joins_end(nodes) {
 /// Each command starts its operation.
 /// zh: 每条命令都会启动相应的操作。
 fn invariant_commands_take_effect(nodes, event) {
-    if event.type == "command" { this.is_used = true; }
+    if event.type in ["command"] { this.is_used = true; }
     if event.type == "start" {
         return this.is_used ?? not_applicable(t("no command has been given", "尚未执行任何命令"));
     }
