@@ -388,7 +388,7 @@ pub struct RingMember {
 pub struct NodeGroup {
     /// The group ID, which also determines the tint.
     pub id: u64,
-    /// The label, such as "ring 8 of A" or "observers".
+    /// The label, such as "ring 8·A: ABC" or "observers".
     pub label: Text,
 }
 

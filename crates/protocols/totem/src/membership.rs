@@ -20,7 +20,7 @@ impl Totem {
         let number = next_ring_number(cx);
         let members = NodeSet::default().with(me);
         let ring = RingId { number, representative: me };
-        cx.rule(&rules::STARTS, [me.into(), number.into()]);
+        cx.rule(&rules::STARTS, [me.into(), ring.into()]);
         let mut node = Self::new(me, Ring::new(ring, members));
         node.deliver_configuration(ring, members, cx);
         node.enter_gather(cx);
@@ -63,7 +63,7 @@ impl Totem {
         if is_known || self.previous_ring == Some(ring) || self.postpones_merge_with(from) {
             return;
         }
-        cx.rule(&rules::HEARS_STRANGER, [cx.me.into(), from.into(), ring.number.into()]);
+        cx.rule(&rules::HEARS_STRANGER, [cx.me.into(), from.into(), ring.into()]);
         self.proc_set = self.proc_set.with(from);
         self.enter_gather(cx);
     }
@@ -247,7 +247,7 @@ impl Totem {
     /// Handles the token loss timeout, for either the regular token or the commit token.
     pub(crate) fn on_token_loss(&mut self, cx: &mut Cx<'_, Self>) {
         match self.active_ring() {
-            Some(ring) => cx.rule(&rules::LOSES_TOKEN, [cx.me.into(), ring.id.number.into()]),
+            Some(ring) => cx.rule(&rules::LOSES_TOKEN, [cx.me.into(), ring.id.into()]),
             None => cx.rule(&rules::MISSES_COMMIT_TOKEN, [cx.me.into()]),
         }
         if matches!(self.phase, Phase::Gather { .. }) {
@@ -272,7 +272,7 @@ impl Totem {
     pub(crate) fn propose_ring(&mut self, cx: &mut Cx<'_, Self>) {
         let members = self.proposed_members();
         let ring = RingId { number: self.ring_number + RING_STEP, representative: cx.me };
-        cx.rule(&rules::PROPOSES_RING, [cx.me.into(), ring.number.into(), members.into()]);
+        cx.rule(&rules::PROPOSES_RING, [cx.me.into(), ring.into(), members.into()]);
         self.enter_commit(
             CommitToken { ring, members, entries: SortedMap::new(), hop_count: 0 },
             cx,
@@ -297,7 +297,7 @@ impl Totem {
                 if members_match && token.ring.number > cx.durable().ring_number {
                     self.enter_commit(token.clone(), cx);
                 } else {
-                    cx.rule(&rules::REFUSES_RING, [cx.me.into(), token.ring.number.into()]);
+                    cx.rule(&rules::REFUSES_RING, [cx.me.into(), token.ring.into()]);
                 }
             }
             // First rotation of a newer attempt with the same members.
@@ -336,7 +336,7 @@ impl Totem {
     /// processor's old ring in the token.
     fn enter_commit(&mut self, mut token: CommitToken, cx: &mut Cx<'_, Self>) {
         let CommitToken { ring, members, .. } = token;
-        cx.rule(&rules::COMMITS_ITSELF, [cx.me.into(), ring.number.into(), members.into()]);
+        cx.rule(&rules::COMMITS_ITSELF, [cx.me.into(), ring.into(), members.into()]);
         let entry = MemberEntry {
             old_ring: self.ring.id,
             aru: self.ring.aru,

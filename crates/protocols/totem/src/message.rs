@@ -1,6 +1,6 @@
 //! Protocol messages.
 
-use quorate_core::{Command, NodeId, NodeSet, SortedMap, StableHash};
+use quorate_core::{Argument, Command, NodeId, NodeSet, SortedMap, StableHash};
 
 /// A unique configuration ID: a sequence number and the processor that proposed it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
@@ -44,6 +44,14 @@ impl RingId {
     #[must_use]
     pub const fn is_transitional(self) -> bool {
         !self.number.is_multiple_of(RING_STEP)
+    }
+}
+
+/// A ring's name in every text, such as `16·C`. The number alone is ambiguous, because both sides
+/// of a partition usually pick the same one.
+impl From<RingId> for Argument {
+    fn from(ring: RingId) -> Self {
+        Self::EpochNode(ring.number, ring.representative)
     }
 }
 

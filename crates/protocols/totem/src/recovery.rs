@@ -51,7 +51,7 @@ impl Totem {
     /// Creates the new ring's token. The representative calls this after the commit token's second
     /// rotation.
     pub(crate) fn create_token(&mut self, ring: RingId, cx: &mut Cx<'_, Self>) {
-        cx.rule(&rules::STARTS_TOKEN, [cx.me.into(), ring.number.into()]);
+        cx.rule(&rules::STARTS_TOKEN, [cx.me.into(), ring.into()]);
         self.forwarded_token = None;
         cx.cancel_timer(Timer::TokenRetransmit);
         let token = Token {
@@ -85,7 +85,7 @@ impl Totem {
             let Some(Content::New(original)) = self.ring.get(number).copied() else { continue };
             token.seq += 1;
             *broadcast_budget -= 1;
-            cx.rule(&rules::HANDS_ON, [cx.me.into(), number.into(), original.ring.number.into()]);
+            cx.rule(&rules::HANDS_ON, [cx.me.into(), number.into(), original.ring.into()]);
             recovery.ring.insert(token.seq, Content::Recovered(original));
             self.broadcast_unless_left(
                 Message::Recovered { ring: token.ring, seq: token.seq, original },
@@ -198,7 +198,7 @@ impl Totem {
         }
         let epoch = self.deliver_transitional(ring.id, transitional_members, cx);
         self.deliver_remaining(obligation_set, epoch, cx);
-        cx.rule(&rules::INSTALLS, [cx.me.into(), ring.id.number.into(), ring.members.into()]);
+        cx.rule(&rules::INSTALLS, [cx.me.into(), ring.id.into(), ring.members.into()]);
         self.deliver_configuration(ring.id, ring.members, cx);
         self.failed_attempts.clear();
         self.previous_ring = Some(self.ring.id);

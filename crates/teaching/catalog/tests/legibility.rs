@@ -69,7 +69,7 @@ fn the_panels_of_every_step_have_only_the_listed_defects() {
 #[test]
 fn an_embed_shows_highlighted_evidence_in_full() {
     for (name, index, evidence) in [
-        ("totem/partition", 3, ["Ring 12, formed by A", "Ring 12, formed by C"]),
+        ("totem/partition", 3, ["Ring 12·A", "Ring 12·C"]),
         ("totem/members", 1, ["Commit token", "Members"]),
     ] {
         let example = examples().find(|it| it.name() == name).expect(name);

@@ -88,6 +88,22 @@ fn nine_steps_in_ten_show_every_highlight_without_a_tap() {
 }
 
 #[test]
+fn a_phone_shows_both_rings_of_a_partition_without_a_tap() {
+    for language in Language::ALL {
+        let mut is_checked = false;
+        for_each_step(language, |case, options, draw| {
+            if case == "totem/partition 4" {
+                let picture = draw(options);
+                assert!(defects(&picture.shape).iter().all(|it| it.cause != Cause::TooSmall));
+                assert_eq!(LessonPicture::missing(&[picture], options.highlights), [""; 0]);
+                is_checked = true;
+            }
+        });
+        assert!(is_checked);
+    }
+}
+
+#[test]
 fn a_phone_shows_the_moving_messages_that_a_laptop_shows() {
     for_each_step(Language::English, |case, options, draw| {
         let moving = LessonPictureOptions {

@@ -214,6 +214,15 @@ fn phase_2_lasts_until_the_coordinator_learns_the_value() {
 }
 
 #[test]
+fn a_panel_is_tagged_as_past_once_its_subject_is_over() {
+    for (end, is_past) in [(25, false), (200, true)] {
+        let [_, below] = draw_all(&play(&format!("raft n3 w0 d10~20 fire A election~{end} end")));
+        assert!(below.elements.iter().any(|it| it.id == "votes"));
+        assert_eq!(below.elements.iter().any(|it| it.id == "votes/past"), is_past, "at {end} ms");
+    }
+}
+
+#[test]
 fn the_token_of_a_second_ring_follows_that_of_the_first() {
     let (mut run, mut places) = (play("totem n5 x7 w0~1000 cut AB-CDE~900 end"), <_>::default());
     draw(&run, Language::English, PanelChoice::FirstThree, &mut places);

@@ -3,3 +3,4 @@
 mod continuations;
 mod guided;
 mod outcomes;
+mod present;

@@ -183,6 +183,7 @@ impl DiagramSource<'_> {
             Header::new("result", tr!(self, "Result").to_owned()),
         ];
         let matrix = Matrix { columns, rows, ..Matrix::default() };
-        Some(Panel::new("reads", tr!(self, "Latest reads").to_owned(), Figure::Matrix(matrix)))
+        let title = tr!(self, "Latest reads").to_owned();
+        Some(Panel::new("reads", title, Figure::Matrix(matrix)).past())
     }
 }

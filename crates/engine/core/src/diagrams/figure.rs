@@ -29,6 +29,18 @@ pub struct Panel {
     pub priority: PanelPriority,
     /// The client request that the whole panel concerns, and whose color it takes in free play.
     pub request: Option<RequestId>,
+    /// Whether the panel is about the present.
+    pub tense: Tense,
+}
+
+/// Whether the subject of a panel, such as a node and its ballot, belongs to the present.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tense {
+    /// The nodes' state and the messages in flight determine the subject. The
+    /// [record](super::DiagramRecord) only adds details.
+    Present,
+    /// The subject is over, or only the record knows it. Outside lessons, the drawing says so.
+    Past,
 }
 
 /// What a panel adds to the cluster view, which decides its place in the side panel.
@@ -60,7 +72,20 @@ impl Panel {
             expiry: Tick::MAX,
             priority: PanelPriority::Normal,
             request: None,
+            tense: Tense::Present,
         }
+    }
+
+    /// Marks the panel as past.
+    #[must_use]
+    pub fn past(self) -> Self {
+        Self { tense: Tense::Past, ..self }
+    }
+
+    /// Marks the panel as past, unless the state confirms that its subject is current.
+    #[must_use]
+    pub fn past_unless(self, is_current: bool) -> Self {
+        if is_current { self } else { self.past() }
     }
 
     /// Sets the priority.

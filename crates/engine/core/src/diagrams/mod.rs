@@ -3,6 +3,7 @@
 //! A protocol provides a [`Describe`] function, which reads a [`DiagramSource`] and returns a list
 //! of [`Panel`]s. Each panel holds one kind of [`Figure`]. The function must report what
 //! the nodes did, and never recompute what a correct node would do, because bugs may be enabled.
+//! It takes a panel's subject from the state, or marks the panel as [past](Tense::Past).
 //!
 //! An element's ID is its panel's ID followed by its own, such as `ballots/5.4/B`. IDs do not
 //! depend on the language, the layout or the time.
@@ -23,7 +24,7 @@ pub use common_panels::{LeaseState, ReadNote};
 pub use figure::{
     Arrow, Band, Bar, CHIP_DELIMITERS, Candidate, Comparison, Field, Figure, Interval, Look,
     Marker, Milestone, NamedSet, Panel, PanelPriority, Plot, Progress, Ring, Sets, Span, Stage,
-    Tile, Token, Tree, chip,
+    Tense, Tile, Token, Tree, chip,
 };
 pub use lanes::{Cut, Lane, LaneEvent, Lanes};
 pub use logs::{LogTail, LogWords, LoggedEntry, log_panel};

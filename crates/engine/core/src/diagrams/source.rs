@@ -68,7 +68,8 @@ impl<'a> DiagramSource<'a> {
         phrase.as_str(self.language).to_owned()
     }
 
-    /// The latest matching step of the selected node or, if it has none, of any node.
+    /// The latest matching step of the selected node or, if it has none, of any node. A panel that
+    /// takes its subject from this step is [past](super::Tense::Past).
     #[must_use]
     pub fn latest(&self, matches: &dyn Fn(&Step) -> bool) -> Option<&'a Step> {
         let mut steps = self.steps.iter().copied().filter(|step| matches(step));
@@ -90,6 +91,12 @@ impl<'a> DiagramSource<'a> {
             .into_iter()
             .filter_map(|it| Some((it, it.message.downcast_ref()?)))
             .collect()
+    }
+
+    /// The messages in flight with typed payloads, latest first. Unlike [`Self::messages`], they
+    /// are part of the state.
+    pub fn messages_in_flight<M: Message>(&self) -> impl Iterator<Item = (&Transit, &M)> {
+        self.in_flight.iter().rev().filter_map(|it| Some((it, it.message.downcast_ref()?)))
     }
 
     /// Labels a message.

@@ -116,6 +116,8 @@ pub enum Argument {
     Pair(u64, u64),
     /// An epoch and a counter that restarts in each epoch, such as a zxid. Rendered as `2:3`.
     EpochCounter(u64, u64),
+    /// An epoch and the node that makes it unique, such as a ring ID. Rendered as `16·C`.
+    EpochNode(u64, NodeId),
     /// A set of nodes in a sentence: `A, B and C`.
     Nodes(NodeSet),
     /// A set of nodes and a set of client indexes in a sentence: `A, B and X`.
@@ -147,6 +149,7 @@ impl Argument {
             Self::Literal(literal) => (*literal).to_owned(),
             Self::Pair(first, second) => format!("{first}.{second}"),
             Self::EpochCounter(epoch, counter) => format!("{epoch}:{counter}"),
+            Self::EpochNode(epoch, node) => format!("{epoch}·{node}"),
             Self::Nodes(nodes) => format_list(&names(*nodes, NodeSet::default()), language),
             Self::Participants(nodes, clients) => format_list(&names(*nodes, *clients), language),
             Self::Braced(nodes, clients) => format!("{{{}}}", names(*nodes, *clients).join(", ")),

@@ -21,6 +21,8 @@ pub(super) struct Scene<'a> {
     pub(super) options: &'a LessonPictureOptions<'a>,
     /// True if the cluster view or a panel of lanes labels the messages in flight.
     pub(super) has_traffic: bool,
+    /// True to tag the panels that are past. In a lesson, the step's text gives the tense instead.
+    pub(super) shows_tense: bool,
 }
 
 impl Scene<'_> {

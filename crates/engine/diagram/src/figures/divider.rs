@@ -152,6 +152,10 @@ impl Canvas<'_> {
                 rows.chain(matrix.columns.iter().map(subject)).flatten().collect()
             }
             Figure::Ring(ring) if ring.members.is_empty() => return,
+            // Without the key to a partition that does not divide them, two rings fit on a phone.
+            Figure::Ring(ring) if self.is_compact && !self.is_marked("partition") => {
+                ring.members.iter().copied().collect()
+            }
             Figure::Ring(ring) => {
                 let is_outside = |it: &NodeId| {
                     ring.members.iter().all(|member| self.side(*member) != self.side(*it))

@@ -274,7 +274,8 @@ pub(super) fn read_panels<T>(
         let panels = if is_needed { panels(describe, timeline, run) } else { Vec::new() };
         let violation =
             source::violation(timeline.world(), run).filter(|_| options.shows_violations());
-        use_panels(Scene { run, options, has_traffic: false }, &panels, violation.as_ref())
+        let scene = Scene { run, options, has_traffic: false, shows_tense: false };
+        use_panels(scene, &panels, violation.as_ref())
     })
 }
 

@@ -109,7 +109,7 @@ impl ProtocolDiagram {
                 {
                     hold_still(matrix, size.width, sheet.violation.is_some());
                 }
-                let scene = Scene { run, options, has_traffic: false };
+                let scene = Scene { run, options, has_traffic: false, shows_tense: true };
                 sheet.add(scene, panel, Area::at(Point::default(), size), size.height);
             }
             let shape = Shape::root("protocol-diagram", size)

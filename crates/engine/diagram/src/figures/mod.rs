@@ -166,7 +166,7 @@ impl ProtocolDiagram {
         let width = options.size.width.clamp(UNSCALED_WIDTHS.0, UNSCALED_WIDTHS.1);
         sheet.is_flush = width < CARD_WIDTH;
         places.admit(wanted, panels);
-        let scene = Scene { run, options, has_traffic: false };
+        let scene = Scene { run, options, has_traffic: false, shows_tense: true };
         let height = places.draw(&mut sheet, scene, panels, width);
         let shape = Shape::root("protocol-diagram", Size::new(width, height))
             .number("width", options.size.width)

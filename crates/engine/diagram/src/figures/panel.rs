@@ -1,7 +1,8 @@
 //! Draws a panel as a card: its title, figure, legend, verdict and marks.
 
-use quorate_core::diagrams::{Figure, Panel, Tile};
+use quorate_core::diagrams::{Figure, Panel, Tense, Tile};
 use quorate_core::text::format_decimal;
+use quorate_core::tr;
 
 use super::canvas::{Canvas, Scene, area, plain};
 use super::demand::is_band;
@@ -22,6 +23,9 @@ const OVERFLOW_MAX: f64 = 5.0;
 /// If its content fills less of the frame's height, a card ends below the content.
 const FILL_MIN: f64 = 0.75;
 const SCALE_MIN: f64 = 0.2;
+const TITLE_HEIGHT: f64 = 20.0;
+/// The space on either side of the text of the tag that marks a panel as past.
+const TAG_PADDING: f64 = 8.0;
 
 /// The panels that have been drawn.
 #[derive(Default)]
@@ -220,13 +224,14 @@ fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>, is_bare: bool) {
     let title_width = canvas.measure_block(Pen::bold(14.0), &panel.title, &panel.note).min(230.0);
     let mut left = 0.0;
     let title = match &panel.figure {
+        _ if canvas.scene.shows_tense && panel.tense == Tense::Past => draw_past_title(canvas),
         Figure::Phases(stages) if title_width + phases::width(canvas, stages) < canvas.width => {
             let bounds = area(0.0, 0.0, title_width, phases::HEIGHT);
             canvas.block(Pen::bold(14.0).start(), bounds, &panel.title, &panel.note);
             left = title_width + 16.0;
             bounds
         }
-        _ => draw_title(canvas),
+        _ => draw_title(canvas, TITLE, 0.0),
     };
     canvas.name("title", title, Outline::Box, &heading);
     // Above lanes, phases read as a scale of time, so they show only if a lesson discusses them.
@@ -266,19 +271,36 @@ fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>, is_bare: bool) {
     footer(canvas);
 }
 
-/// Draws the title and the note, and returns the title's bounds.
-fn draw_title(canvas: &mut Canvas<'_>) -> Area {
+/// Draws a dim title, and a tag at the end of its line.
+fn draw_past_title(canvas: &mut Canvas<'_>) -> Area {
+    let text = tr!(canvas.run, "past" as panel_tag);
+    let width = canvas.measure(Pen::LABEL, text) + 2.0 * TAG_PADDING;
+    let tag = area(canvas.width - width, 0.0, width, TITLE_HEIGHT);
+    canvas.element("past", tag, tr!(canvas.run, "This panel shows earlier events."), |canvas| {
+        canvas.rect("fig-box is-muted", tag, TITLE_HEIGHT / 2.0);
+        canvas.text(Pen::LABEL, tag.center(), width, text);
+    });
+    draw_title(canvas, TITLE.dim(), width + TAG_PADDING)
+}
+
+/// Draws the title and the note, and returns the title's bounds. The end of the title's line has a
+/// `reserved` width.
+fn draw_title(canvas: &mut Canvas<'_>, pen: Pen, reserved: f64) -> Area {
     let Panel { title, note, .. } = canvas.panel;
-    let width = canvas.measure(TITLE, title);
-    if canvas.is_compact || canvas.measure(Pen::bold(13.0), title) <= canvas.width {
-        canvas.text(TITLE, Point::new(0.0, 10.0), canvas.width, title);
-        canvas.y = 20.0;
+    let width = canvas.measure(pen, title);
+    let room = canvas.width - reserved;
+    if canvas.is_compact || canvas.measure(Pen::bold(13.0), title) <= room {
+        canvas.text(pen, Point::new(0.0, TITLE_HEIGHT / 2.0), room, title);
+        canvas.y = TITLE_HEIGHT;
     } else {
-        canvas.paragraph(TITLE, title);
+        for line in canvas.wrap(pen, title, room) {
+            canvas.text(pen, Point::new(0.0, canvas.y + TITLE_HEIGHT / 2.0), room, line);
+            canvas.y += TITLE_HEIGHT;
+        }
     }
-    let bounds = area(-3.0, 0.0, width.min(canvas.width) + 6.0, canvas.y);
-    if width + 12.0 + canvas.measure(Pen::NOTE, note) <= canvas.width {
-        canvas.text(Pen::NOTE.start(), Point::new(width + 12.0, 11.0), canvas.width, note);
+    let bounds = area(-3.0, 0.0, width.min(room) + 6.0, canvas.y);
+    if width + 12.0 + canvas.measure(Pen::NOTE, note) <= room {
+        canvas.text(Pen::NOTE.start(), Point::new(width + 12.0, 11.0), room, note);
     } else if !canvas.is_compact {
         canvas.y += if note.is_empty() { 0.0 } else { 2.0 };
         canvas.paragraph(Pen::NOTE.start(), note);

@@ -134,7 +134,7 @@ fn takeovers(run: &DiagramSource<'_>) -> Panel {
     }
     events.sort_by_key(|event| event.0);
     events.drain(..events.len().saturating_sub(TAKEOVERS_MAX));
-    Panel::timeline(run, tr!(run, "Coordinator changes").to_owned(), events)
+    Panel::timeline(run, tr!(run, "Coordinator changes").to_owned(), events).past()
 }
 
 /// The coordinator that each node has accepted.

@@ -209,6 +209,11 @@ fn log_attempt(transaction: TransactionId, attempt: Attempt, cx: &mut Cx<'_>) {
 }
 
 impl Site<ThreePhase> {
+    /// The ballot that this site is leading.
+    pub(super) fn led_ballot(&self) -> Option<Ballot> {
+        self.variant.tally.as_ref().map(|tally| tally.ballot)
+    }
+
     /// Joins a ballot if it is the highest so far.
     fn join(&mut self, transaction: TransactionId, ballot: Ballot, cx: &mut Cx<'_>) {
         let previous = record(transaction, cx).last_elected;

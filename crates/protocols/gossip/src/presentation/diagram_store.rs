@@ -71,6 +71,16 @@ pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
     panel.verdict(Tone::Request, text)
 }
 
+/// The site that accepted the latest update from a client. The selected site comes first.
+pub(crate) fn origin<'a, C: Payload, P: Protocol<Durable = Store<C>>>(
+    run: &DiagramSource<'a>,
+) -> Option<(NodeId, &'a Store<C>)> {
+    let stores = run.nodes().filter_map(|node| Some((node, run.cluster::<P>().durable(node)?)));
+    stores.filter(|(_, store)| !store.accepted.is_empty()).max_by_key(|(node, store)| {
+        (Some(*node) == run.selected, store.accepted.last().map(|update| update.timestamp))
+    })
+}
+
 /// The fate of the latest updates that a site has mailed.
 pub(crate) fn queues<C: Payload>(
     run: &DiagramSource<'_>,
@@ -137,4 +147,5 @@ pub(crate) fn timestamps<C: Payload>(
     );
     Panel::new("timestamps", tr!(run, "{node} compares timestamps"), table)
         .narrating(run, Some(step))
+        .past()
 }

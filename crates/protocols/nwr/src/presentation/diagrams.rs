@@ -124,6 +124,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let Settings { n, w, r, .. } = settings;
     let mut panel = Panel::new("replicas", tr!(run, "Replicas of {key}"), Figure::Sets(sets))
         .priority(PanelPriority::High)
+        .past_unless(accesses.last().is_none_or(|access| access.end.is_none()))
         .note(tr!(
             run,
             "N = {count} replica. A write needs W = {w}, and a read needs R = {r}."
@@ -226,7 +227,7 @@ fn history(run: &DiagramSource<'_>, accesses: &[Access<'_>]) -> Option<Panel> {
     ];
     let table = Figure::text_table(headings, rows.collect());
     (!completed.is_empty())
-        .then(|| Panel::new("history", tr!(run, "Completed requests").to_owned(), table))
+        .then(|| Panel::new("history", tr!(run, "Completed requests").to_owned(), table).past())
 }
 
 /// The sets of R replicas, starting with those that overlap least with the write quorum.
@@ -278,7 +279,8 @@ fn possible_quorums(
     });
     let matrix = Matrix { columns: columns.collect(), rows: rows.collect(), ..Matrix::default() };
     let panel =
-        Panel::new("quorums", tr!(run, "Possible read quorums").to_owned(), Figure::Matrix(matrix));
+        Panel::new("quorums", tr!(run, "Possible read quorums").to_owned(), Figure::Matrix(matrix))
+            .past();
     let total = quorums.len();
     let misses =
         quorums.iter().filter(|quorum| intersection(**quorum, write.quorum).is_empty()).count();
@@ -370,5 +372,5 @@ fn responses(run: &DiagramSource<'_>, read: &Access<'_>) -> Option<Panel> {
         tr!(run, "{node} compares responses"),
         Figure::Comparison(comparison),
     );
-    Some(panel.note(note).verdict(Tone::Leader, step.fired.text.render(run.language)))
+    Some(panel.note(note).verdict(Tone::Leader, step.fired.text.render(run.language)).past())
 }

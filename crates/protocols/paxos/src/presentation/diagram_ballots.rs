@@ -228,6 +228,7 @@ impl Ballot<'_> {
         let others = run.nodes().filter(|node| messages.iter().any(|transit| transit.to == *node));
         let nodes = self.header.node.into_iter().chain(others).map(|node| (node, String::new()));
         let panel = Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]));
+        let panel = panel.past_unless(messages.iter().any(|it| it.fate == Fate::InFlight));
         let panel = Panel { request: self.request, ..panel.priority(PanelPriority::Redundant) };
         // A recovery round of Fast Paxos skips phase 1, which must not appear as completed.
         if self.messages.iter().any(|(_, act)| matches!(act, Act::Prepare)) {

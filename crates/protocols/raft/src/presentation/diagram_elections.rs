@@ -1,4 +1,4 @@
-//! The diagrams of elections: the latest candidate's votes, and each server's vote and timer.
+//! The diagrams of elections: one candidate's votes, and each server's vote and timer.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use quorate_core::{Argument, NodeId, RuleFired, TimerKind, Tone, tr};
 use super::rules;
 use crate::message::Message;
 use crate::settings::Settings;
-use crate::state::{Disk, EntryId, Raft, Timer};
+use crate::state::{Disk, EntryId, Raft, Role, Timer};
 
 /// Remembers each server's last entry as it was at the vote.
 pub(super) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {
@@ -43,13 +43,60 @@ fn is_timeout_without_election(fired: &RuleFired) -> bool {
     fired.is(&rules::AWAITS_LEASE) || fired.is(&rules::LACKS_ANSWERS)
 }
 
+/// An election or a PreVote round.
+#[derive(Clone, Copy, PartialEq)]
+struct Campaign {
+    candidate: NodeId,
+    term: Argument,
+    is_pre_vote: bool,
+}
+
+impl Campaign {
+    fn started_in(step: &Step) -> Option<Self> {
+        let is_pre_vote = step.fired.is(&rules::ASKS_FOR_PRE_VOTES);
+        Some(Self { candidate: step.node, term: campaign_term(&step.fired)?, is_pre_vote })
+    }
+
+    /// The campaign that a server is running or that made it the leader, and whether it is still
+    /// open. The selected server comes first, then the highest term, and then the most votes.
+    fn current(run: &DiagramSource<'_>) -> Option<(Self, bool)> {
+        let campaigns = run.nodes().filter_map(|candidate| {
+            let (server, disk) = run.cluster::<Raft>().state(candidate)?;
+            let (term, is_pre_vote, votes) = match server.role {
+                Role::Follower => return None,
+                Role::PreCandidate { votes } => (disk.current_term + 1, true, votes.len()),
+                Role::Candidate { votes } => (disk.current_term, false, votes.len()),
+                Role::Leader(_) => (disk.current_term, false, usize::MAX),
+            };
+            let rank = (Some(candidate) == run.selected, term, !is_pre_vote, votes);
+            let campaign = Self { candidate, term: term.into(), is_pre_vote };
+            Some((rank, (campaign, !server.role.is_leader())))
+        });
+        campaigns.max_by_key(|(rank, _)| *rank).map(|(_, current)| current)
+    }
+}
+
 pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
-    let is_start = |step: &Step| campaign_term(&step.fired).is_some();
-    let latest = run.latest(&|step| is_start(step) || step.fired.is(&rules::WINS_ELECTION))?;
-    let candidate = latest.node;
-    let start = *run.steps.iter().rfind(|step| step.node == candidate && is_start(step))?;
-    let term = campaign_term(&start.fired)?;
-    let is_pre_vote = start.fired.is(&rules::ASKS_FOR_PRE_VOTES);
+    let (campaign, is_open) = match Campaign::current(run) {
+        Some(current) => current,
+        None => {
+            let latest = run.latest(&|step| {
+                campaign_term(&step.fired).is_some() || step.fired.is(&rules::WINS_ELECTION)
+            })?;
+            let mut own = run.steps.iter().rev().filter(|step| step.node == latest.node);
+            (own.find_map(|step| Campaign::started_in(step))?, false)
+        }
+    };
+    let Campaign { candidate, term, is_pre_vote } = campaign;
+    let start = run.latest(&|step| Campaign::started_in(step) == Some(campaign));
+    // A scenario can start with a leader that no election has produced.
+    if start.is_none() && !is_open {
+        return None;
+    }
+    let is_later = |step: &Step| start.is_some_and(|start| step.event >= start.event);
+    let victory = run.latest(&|step| {
+        step.node == candidate && step.fired.is(&rules::WINS_ELECTION) && is_later(step)
+    });
     let is_response = |step: &Step| {
         let Some((from, message)) = step.message() else { return false };
         let request = match message {
@@ -61,16 +108,16 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
             }
             _ => return false,
         };
-        from == candidate && term == request.term.into() && step.event > start.event
+        from == candidate && term == request.term.into() && is_later(step)
     };
     let responses: Vec<_> = run.steps.iter().copied().filter(|step| is_response(step)).collect();
     let voters = run.nodes().filter(|node| *node != candidate);
     let rows = [candidate].into_iter().chain(voters).map(|node| {
         // A duplicate request that arrives after the election did not affect it.
         let mut own = responses.iter().copied().filter(|step| step.node == node);
-        let in_time = own.clone().rfind(|step| is_start(latest) || step.event < latest.event);
-        let step = if node == candidate { Some(start) } else { in_time.or_else(|| own.next()) };
-        row(run, node, step, latest)
+        let in_time = own.clone().rfind(|step| victory.is_none_or(|it| step.event < it.event));
+        let step = if node == candidate { start } else { in_time.or_else(|| own.next()) };
+        row(run, node, step, candidate, victory)
     });
     let comparison = Comparison {
         headings: vec![
@@ -90,12 +137,11 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
     };
     let panel = Panel::new("votes", title, Figure::Comparison(comparison))
         .priority(PanelPriority::High)
+        .past_unless(is_open)
         .key(Look::Solid(Tone::Leader), tr!(run, "✓ vote counted").to_owned())
         .note(tr!(run, "Voters compare last log entries: term, then index.").to_owned());
-    if !latest.fired.is(&rules::WINS_ELECTION) {
-        return Some(panel);
-    }
-    let count = latest.fired.argument("votes")?.render(run.language);
+    let Some(victory) = victory else { return Some(panel) };
+    let count = victory.fired.argument("votes")?.render(run.language);
     let verdict = tr!(
         run,
         "{candidate} won term {term} with {count} vote counted"
@@ -104,15 +150,20 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
     Some(panel.verdict(Tone::Success, verdict))
 }
 
-/// A server's response. It is checked if the candidate counted it. `latest` is the candidate's
-/// victory or, until then, the start of its campaign.
-fn row(run: &DiagramSource<'_>, node: NodeId, response: Option<&Step>, latest: &Step) -> Candidate {
+/// A server's response. It is checked if the candidate counted it.
+fn row(
+    run: &DiagramSource<'_>,
+    node: NodeId,
+    response: Option<&Step>,
+    candidate: NodeId,
+    victory: Option<&Step>,
+) -> Candidate {
     let last = response.and_then(|step| step.note.downcast_ref::<EntryId>());
     let grant = response.filter(|step| is_grant(&step.fired));
-    let deadline = if latest.fired.is(&rules::WINS_ELECTION) { latest.event } else { u64::MAX };
+    let deadline = victory.map_or(u64::MAX, |step| step.event);
     let is_counted = grant.is_some_and(|grant| {
         let replies = run.record.messages().filter(|sent| {
-            (sent.from, sent.to) == (node, latest.node)
+            (sent.from, sent.to) == (node, candidate)
                 && sent.sent_at >= grant.at
                 && sent.arrived_by(deadline)
         });
@@ -130,7 +181,7 @@ fn row(run: &DiagramSource<'_>, node: NodeId, response: Option<&Step>, latest: &
     };
     let fields =
         vec![names(last.map(|entry| entry.term)), names(last.map(|entry| entry.index)), text];
-    Candidate::of(node, fields, is_counted || node == latest.node)
+    Candidate::of(node, fields, is_counted || node == candidate)
 }
 
 fn vote(run: &DiagramSource<'_>, step: &Step) -> String {

@@ -9,7 +9,7 @@ use crate::message::Message;
 
 /// The latest election without the comparison of logs, and with the fate of each missing vote.
 pub(super) fn tally(run: &DiagramSource<'_>) -> Option<Panel> {
-    let Panel { title, verdict, figure, .. } = diagram_elections::votes(run)?;
+    let Panel { title, verdict, figure, tense, .. } = diagram_elections::votes(run)?;
     let Figure::Comparison(comparison) = figure else { return None };
     let candidate = comparison.candidates.first()?.node?;
     let server = run.cluster::<Raft>().volatile(candidate);
@@ -33,7 +33,11 @@ pub(super) fn tally(run: &DiagramSource<'_>) -> Option<Panel> {
         let count = known.voters.len();
         tr!(run, "Needs {needed} of {count}.", needed = majority(count))
     });
-    Some(Panel { verdict, ..Panel::new("tally", title, table).note(note.unwrap_or_default()) })
+    Some(Panel {
+        verdict,
+        tense,
+        ..Panel::new("tally", title, table).note(note.unwrap_or_default())
+    })
 }
 
 /// Explains a missing vote if the request or the response of the current term has not arrived.

@@ -186,6 +186,7 @@ pub(super) fn consistency_check(run: &DiagramSource<'_>) -> Option<Panel> {
     let verdict = tr!(run, "{node} rejected AppendEntries");
     Some(
         Panel::new("check", title, Figure::Comparison(comparison))
-            .verdict(Tone::Rejection, verdict),
+            .verdict(Tone::Rejection, verdict)
+            .past(),
     )
 }

@@ -266,7 +266,7 @@ impl Monitor {
     /// Checks the installation of a configuration.
     fn check_installation(&mut self, installation: &InstallEvent, report: &mut PropertyReport) {
         let InstallEvent { node, configuration, members, previous, .. } = *installation;
-        let number = RingId::from_code(configuration).number;
+        let ring = RingId::from_code(configuration);
         if let Some(undelivered) = installation.undelivered {
             report.violated(
                 SELF_DELIVERY,
@@ -278,25 +278,19 @@ impl Monitor {
         }
         report.check(FAILURE_ATOMICITY, self.check_failure_atomicity(installation));
         // Ring numbers must increase, or the delivery order across rings could contain a cycle.
-        let previous_number = RingId::from_code(previous.ring).number;
-        if number <= previous_number {
-            report.violated(
-                TOTAL_ORDER,
-                text!(
-                    "{node} installs ring {ring} after ring {previous}",
-                    ring = number,
-                    previous = previous_number,
-                ),
-            );
+        let previous = RingId::from_code(previous.ring);
+        if ring.number <= previous.number {
+            report
+                .violated(TOTAL_ORDER, text!("{node} installs ring {ring} after ring {previous}"));
         }
         let recorded = self.configurations.get(&configuration).map(|record| record.members);
         if installation.is_duplicate || recorded != Some(members) {
             report.violated(
                 UNIQUE_CONFIGURATIONS,
-                text!("{node} installs ring {ring}, whose ID has already been used", ring = number),
+                text!("{node} installs ring {ring}, whose ID has already been used"),
             );
         }
-        if !RingId::from_code(configuration).is_transitional() {
+        if !ring.is_transitional() {
             report.check(SAFE_DELIVERY, self.check_safe_delivery_on_install(installation));
             report.check(CONSENSUS, self.check_consensus(installation));
             report.check(CONSISTENT_CHANGE, self.check_consistent_change(installation));
@@ -443,10 +437,9 @@ impl Monitor {
         let committed =
             recorded.map_or(NodeSet::default(), |record: &Configuration| record.committed_by);
         let uncommitted = members.difference(committed).first()?;
-        let number = RingId::from_code(configuration).number;
+        let ring = RingId::from_code(configuration);
         Some(text!(
             "{node} installs ring {ring}, but {peer} has not committed to joining it",
-            ring = number,
             peer = uncommitted
         ))
     }

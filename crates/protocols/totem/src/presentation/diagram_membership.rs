@@ -5,7 +5,7 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Argument, NodeSet, Status, Tick, Tone, tr};
 
-use super::diagrams::{ring_name, ring_of, snapshot};
+use super::diagrams::{ring_name, ring_of, ring_title, snapshot};
 use super::rules;
 use crate::bugs;
 use crate::message::{Message, RingId};
@@ -16,7 +16,7 @@ pub(super) fn milestones(run: &DiagramSource<'_>, node: &Totem) -> Vec<Milestone
     let regular = |id: &str, look, ring: RingId, members: NodeSet| Milestone {
         id: id.to_owned(),
         tile: Tile::new(look, tr!(run, "Regular configuration").to_owned())
-            .note(ring_name(run, ring)),
+            .note(ring_title(run, ring)),
         members: members.iter().collect(),
     };
     let is_installed = node.phase == Phase::Operational;
@@ -31,13 +31,13 @@ pub(super) fn milestones(run: &DiagramSource<'_>, node: &Totem) -> Vec<Milestone
         return vec![regular("old", Look::Plain, node.ring.id, node.ring.members)];
     };
     let look = |tone| if is_installed { Look::Solid(tone) } else { Look::Pending(Tone::Neutral) };
-    let number = old.ring.number;
+    let name = ring_name(run, old.ring);
     let mut milestones = vec![regular("old", Look::Plain, old.ring, old.members)];
     if !run.cluster::<Totem>().bugs_of(node.me).contains(bugs::SKIPS_TRANSITIONAL_CONFIGURATION) {
         milestones.push(Milestone {
             id: "transitional".to_owned(),
             tile: Tile::new(look(Tone::Repair), tr!(run, "Transitional configuration").to_owned())
-                .note(tr!(run, "leaving ring {number} together")),
+                .note(tr!(run, "leaving ring {name} together")),
             members: survivors.iter().collect(),
         });
     }
@@ -59,10 +59,7 @@ pub(super) fn configurations(run: &DiagramSource<'_>, node: &Totem) -> Panel {
 pub(super) fn members(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
     let candidates = nodes.iter().map(|node| {
         let (ring, members) = ring_of(node);
-        let ring = ring.map_or_else(
-            || "Gather".to_owned(),
-            |RingId { number, representative }| tr!(run, "{number}, by {representative}"),
-        );
+        let ring = ring.map_or_else(|| "Gather".to_owned(), |ring| ring_name(run, ring));
         let queued = match node.send_queue.len() {
             0 | 1 => names(node.send_queue.first().map(|queued| queued.command.operation)),
             count => tr!(run, "{count} message" | "{count} messages"),
@@ -145,5 +142,5 @@ pub(super) fn timeline(run: &DiagramSource<'_>) -> Option<Panel> {
             events.extend(milestone_name(run, step).map(|name| (step.at, name)));
         }
     }
-    Some(Panel::timeline(run, tr!(run, "Latest membership change").to_owned(), events))
+    Some(Panel::timeline(run, tr!(run, "Latest membership change").to_owned(), events).past())
 }

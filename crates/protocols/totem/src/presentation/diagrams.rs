@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    DiagramSource, Field, Figure, Header, Look, Note, Panel, PanelPriority, Ring, Step, Tile,
-    Token, names,
+    DiagramSource, Fate, Field, Figure, Header, Look, Note, Panel, PanelPriority, Ring, Step, Tile,
+    Token, Transit, names,
 };
-use quorate_core::{Argument, NodeId, NodeSet, RuleFired, SortedMap, Tone, tr};
+use quorate_core::{
+    AnyMessage, Argument, NodeId, NodeSet, RuleFired, SortedMap, SortedSet, Tone, tr,
+};
 
 use super::{diagram_membership, rules, view};
 use crate::message::{Content, Message, RegularMessage, RingId};
@@ -14,6 +16,8 @@ use crate::state::{Phase, Totem};
 
 const RINGS_MAX: usize = 2;
 const MESSAGES_MAX: usize = 8;
+/// The number of messages that the main table shows on a phone.
+const MESSAGES_MIN: usize = 4;
 
 /// A processor's state right after a step.
 pub(super) struct Snapshot {
@@ -73,12 +77,16 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let mut covered = NodeSet::default();
     let mut rings = Vec::new();
     for node in by_priority {
-        if !covered.contains(node.me) && rings.len() < RINGS_MAX {
+        if !covered.contains(node.me) {
             covered = covered.union(ring_of(node).1);
             rings.push(node);
         }
     }
-    rings.sort_by_key(|node| (Some(node.me) != run.selected, ring_of(node).1.first()));
+    // A single member keeps its token, so a ring whose token circulates has more to show.
+    let rank = |node: &Totem| (Some(node.me) != run.selected, ring_of(node).1.len() == 1);
+    rings.sort_by_key(|node| rank(node));
+    rings.truncate(RINGS_MAX);
+    rings.sort_by_key(|node| (rank(node), ring_of(node).1.first()));
     let named = rings.iter().zip(["ring", "other-ring"]);
     let mut panels: Vec<_> = named.map(|(node, id)| ring(run, id, node, &nodes)).collect();
     if rings.len() > 1 {
@@ -108,11 +116,12 @@ pub(super) fn ring_of(node: &Totem) -> (Option<RingId>, NodeSet) {
     }
 }
 
-pub(super) fn ring_name(
-    run: &DiagramSource<'_>,
-    RingId { number, representative }: RingId,
-) -> String {
-    tr!(run, "Ring {number}, formed by {representative}")
+pub(super) fn ring_name(run: &DiagramSource<'_>, ring: RingId) -> String {
+    Argument::from(ring).render(run.language)
+}
+
+pub(super) fn ring_title(run: &DiagramSource<'_>, ring: RingId) -> String {
+    tr!(run, "Ring {name}", name = ring_name(run, ring))
 }
 
 fn phases(run: &DiagramSource<'_>, nodes: &[&Totem], members: NodeSet) -> Figure {
@@ -144,7 +153,7 @@ fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem])
             Some(Message::Token(_) | Message::Commit(_))
         )
     });
-    let token = id.and_then(|id| token(run, id));
+    let token = id.and_then(|id| token(run, node, id));
     let figure = Figure::Ring(Ring {
         members: members.iter().collect(),
         is_installed,
@@ -152,7 +161,7 @@ fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem])
         arrows,
         milestones: Vec::new(),
     });
-    let title = id.map_or_else(|| tr!(run, "{me} proposes a ring"), |id| ring_name(run, id));
+    let title = id.map_or_else(|| tr!(run, "{me} proposes a ring"), |id| ring_title(run, id));
     let panel = Panel::new(panel_id, title, figure)
         .priority(PanelPriority::High)
         .phases(phases(run, nodes, members));
@@ -163,9 +172,26 @@ fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem])
     })
 }
 
+/// The token of a single-member ring. It is never sent, so it appears as having just arrived.
+fn kept_token(run: &DiagramSource<'_>, node: &Totem) -> Option<Transit> {
+    Some(Transit {
+        from: node.me,
+        to: node.me,
+        number: 0,
+        copy: 0,
+        message: AnyMessage::new(Message::Token(node.idle_token.clone()?)),
+        sent_at: run.state.now,
+        ends_at: run.state.now,
+        fate: Fate::Delivered(0),
+    })
+}
+
 /// The newest token of a ring. A retransmission of an older token does not replace it.
-fn token(run: &DiagramSource<'_>, id: RingId) -> Option<Token> {
-    let tokens = run.messages().into_iter().filter_map(|(transit, message)| match message {
+fn token(run: &DiagramSource<'_>, node: &Totem, id: RingId) -> Option<Token> {
+    let kept = kept_token(run, node);
+    let mut messages = run.messages();
+    messages.extend(kept.iter().filter_map(|it| Some((it, it.message.downcast_ref()?))));
+    let tokens = messages.into_iter().filter_map(|(transit, message)| match message {
         Message::Commit(token) if token.ring == id => {
             Some(((0, token.hop_count), transit, message))
         }
@@ -237,7 +263,9 @@ fn delivery_step<'a>(
     })
 }
 
-fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
+/// The latest messages in order. If the nodes' latest messages come from different rings, those
+/// rings share the last columns, so that a busy ring does not displace the others.
+fn latest_messages<'a>(run: &DiagramSource<'a>, nodes: &[&'a Totem]) -> Vec<&'a RegularMessage> {
     let mut known = SortedMap::new();
     let sent =
         run.steps.iter().rev().filter(|step| step.fired.is(&rules::SENDS)).take(MESSAGES_MAX);
@@ -245,14 +273,33 @@ fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
     for message in sent.chain(nodes.iter().flat_map(|node| known_messages(node))) {
         known.insert((message.ring.code(), message.seq), message);
     }
-    let messages: Vec<_> = known.values().skip(known.len().saturating_sub(MESSAGES_MAX)).collect();
+    let mut messages: Vec<_> = known.values().copied().collect();
+    let latest: Vec<_> = nodes
+        .iter()
+        .filter_map(|node| known_messages(node).map(|it| (it.ring, it.seq)).max())
+        .collect();
+    let rings: SortedSet<_> = latest.iter().map(|(ring, _)| *ring).collect();
+    if rings.len() > 1 {
+        let share = (MESSAGES_MIN / rings.len()).max(1) as u64;
+        messages.retain(|message| {
+            let is_among_last = |&(ring, seq): &(RingId, u64)| {
+                message.ring == ring && message.seq <= seq && seq < message.seq + share
+            };
+            rings.iter().all(|ring| message.ring < *ring) || latest.iter().any(is_among_last)
+        });
+    }
+    messages.drain(..messages.len().saturating_sub(MESSAGES_MAX));
+    messages
+}
+
+fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
+    let messages = latest_messages(run, nodes);
     let columns = messages.iter().map(|message| {
         let RegularMessage { ring, seq, command, .. } = message;
         let text = label(message);
         let RingId { number, representative } = ring;
         let header = Header::new(format!("{number}{representative}.{seq}"), text);
-        // The ring's full name does not fit above a narrow column.
-        let group = tr!(run, "{representative}'s ring {number}");
+        let group = ring_title(run, *ring);
         Header { group, ..header.note(command.operation.to_string()) }
     });
     let state = |id| nodes.iter().find(|node| node.me == id);
@@ -344,10 +391,10 @@ fn conditions(run: &DiagramSource<'_>, node: &Totem) -> Option<Panel> {
             if is_delivered { tr!(run, "deliver").to_owned() } else { tr!(run, "wait").to_owned() };
         ([label(message), condition, evidence, result], is_delivered)
     };
-    let delivered =
-        node.log.last().filter(|message| message.ring == node.ring.id).and_then(|message| {
-            Some(row(message, &snapshot(delivery_step(run, me, message)?)?.arus, true))
-        });
+    let delivered = node.log.last().filter(|message| message.ring == node.ring.id).map(|message| {
+        let evidence = delivery_step(run, me, message).and_then(snapshot);
+        row(message, evidence.map_or(&[], |it| &it.arus), true)
+    });
     let next = known_messages(node)
         .find(|message| message.ring == node.ring.id && message.seq > node.ring.delivered_seq);
     let rows: Vec<_> = delivered

@@ -45,7 +45,7 @@ impl Inspect<Disk> for Totem {
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
         let ring = &self.ring;
-        let headline = text!("ring {ring}", ring = ring.id.number);
+        let headline = text!("ring {ring}", ring = ring.id);
         let mut view = NodeView::new(self.summary(disk), headline);
         view.badge = match (ring.gaps().count(), self.send_queue.len()) {
             (0, 0) => {
@@ -92,15 +92,15 @@ impl Inspect<Disk> for Totem {
         }
         view.cell_caption = Some(phrase!("messages by sequence number"));
         view.cell_rows = vec![message_row(self)];
-        view.fact = match &view.meter {
-            Some(meter) => Fact::Tally(meter.label),
-            None => fact(&view.cell_rows[0]),
+        view.fact = match self.phase {
+            Phase::Gather { agreed } => missing_joins(self.proposed_members().difference(agreed)),
+            _ => fact(&view.cell_rows[0]),
         };
         view.group = Some(NodeGroup {
             id: ring.id.code(),
             label: text!(
                 "ring {ring}: {members}",
-                ring = ring.id.number,
+                ring = ring.id,
                 members = Argument::CompactNodes(ring.members)
             ),
         });
@@ -117,23 +117,36 @@ impl Inspect<Disk> for Totem {
 
     fn inspect_disk(disk: &Disk) -> NodeView {
         let summary = Summary { role: &GATHER, epoch: disk.ring_number };
-        let mut view = NodeView::new(summary, text!("ring {ring}", ring = disk.ring_number));
+        // The disk does not store the representative, so the processor is not in any named ring.
+        let headline = text!("ring number {number}", number = disk.ring_number);
+        let mut view = NodeView::new(summary, headline);
         view.fields = vec![Field::durable(phrase!("ring number"), Value::Epoch(disk.ring_number))];
         view.ring = Some(RingMember { successor: None, is_installed: false, tokens: &[] });
         view
     }
 }
 
-/// The state of the latest message.
-fn fact(messages: &CellRow) -> Fact {
-    let Some(last @ &Cell { position: Position::Pair(_, seq), .. }) = messages.cells.last() else {
-        return Fact::Nothing;
-    };
-    Fact::Entry(match (last.is_gap(), last.committed) {
-        (true, _) => text!("missing #{seq}"),
-        (false, true) => text!("delivered #{seq}"),
-        (false, false) => text!("holds #{seq}"),
+/// Names the processors whose matching Join has not arrived, because they hold up the new ring.
+fn missing_joins(missing: NodeSet) -> Fact {
+    const NAMED_MAX: usize = 3;
+    Fact::Tally(match missing.len() {
+        0 => text!("all Joins match"),
+        1..=NAMED_MAX => text!("waiting for {nodes}", nodes = Argument::CompactNodes(missing)),
+        count => text!("needs {count} Join" | "needs {count} Joins"),
     })
+}
+
+/// The state of the latest message. Its sequence number alone would look the same in every ring.
+fn fact(messages: &CellRow) -> Fact {
+    let Some(last) = messages.cells.last() else { return Fact::Nothing };
+    match (&last.value, last.position) {
+        (&Value::Operation(operation), _) if last.committed => {
+            Fact::Entry(text!("delivered {operation}"))
+        }
+        (&Value::Operation(operation), _) => Fact::Entry(text!("holds {operation}")),
+        (_, Position::Pair(_, seq)) => Fact::Entry(text!("missing #{seq}")),
+        _ => Fact::Nothing,
+    }
 }
 
 fn store_table(node: &Totem) -> Table {
@@ -282,7 +295,7 @@ pub(crate) fn message(message: &Message) -> MessageView {
         }
         Message::Commit(token) => commit_view(token),
         Message::Announce(ring) => MessageView {
-            label: text!("Announce ring {ring}", ring = ring.number),
+            label: text!("Announce ring {ring}", ring = *ring),
             fields: vec![Field::volatile(phrase!("ring"), ring_id(*ring))],
         },
     }
@@ -339,9 +352,8 @@ fn guarantee(regular: &RegularMessage) -> Value {
     Value::Phrase(if regular.safe { phrase!("safe") } else { phrase!("agreed") })
 }
 
-/// Formats a ring ID as its number and representative.
 fn ring_id(ring: RingId) -> Value {
-    Value::List(vec![Value::Epoch(ring.number), Value::Node(ring.representative)])
+    Value::Text(text!("{value}", value = ring))
 }
 
 fn queued_operations(node: &Totem) -> Value {

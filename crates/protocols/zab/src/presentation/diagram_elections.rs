@@ -97,5 +97,5 @@ pub(super) fn vote_change(run: &DiagramSource<'_>) -> Option<Panel> {
         Panel::new("votes", tr!(run, "{node} compares two votes"), Figure::Comparison(comparison))
             .note(tr!(run, "The first field that differs decides.").to_owned())
             .verdict(Tone::Leader, tr!(run, "{node} changes its vote to {leader}"));
-    Some(panel)
+    Some(panel.past())
 }

@@ -250,7 +250,7 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
     let panel = Panel::new("synchronization", title, Figure::Comparison(comparison))
         .key(Look::Solid(Tone::Leader), tr!(run, "✓ explained below").to_owned())
         .note(tr!(run, "DIFF appends, TRUNC deletes, and SNAP replaces the history.").to_owned());
-    Some(panel.verdict(Tone::Leader, format!("{reason} → {}", method(latest))))
+    Some(panel.verdict(Tone::Leader, format!("{reason} → {}", method(latest))).past())
 }
 
 /// The last zxid that a learner had reported when the leader picked a method for it.

@@ -20,7 +20,7 @@ fn each_node_shows_the_fact_that_matters() {
         ("basic-paxos n3 c1 w0~10 X A S5", 300, ["learned 5"; 3]),
         ("two-phase-commit n3 c1 w0~10 X A S6", 900, ["$6", "$97", "$37"]),
         ("scuttlebutt n3 c1 w0~10 X A S5", 3_000, ["x = 5"; 3]),
-        ("totem n3 c1 w0~600 X A S5", 900, ["delivered #1"; 3]),
+        ("totem n3 c1 w0~600 X A S5", 900, ["delivered SET x 5"; 3]),
         (
             "direct-mail n3 c1 w0~10 X A S1~200 cut C-AB~210 X A S5",
             400,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step,
 };
-use quorate_core::{NodeId, RuleFired, Tone, majority, tr};
+use quorate_core::{Argument, NodeId, RuleFired, Tone, majority, tr};
 
 use super::rules;
 use crate::Site;
@@ -37,10 +37,34 @@ fn state(run: &DiagramSource<'_>, record: Record) -> String {
     run.word(ThreePhase::role(record).unwrap_or(&PREPARED).label)
 }
 
-/// Describes the latest attempt to finish a transaction after a timeout.
+/// The site that is leading the termination protocol, and its ballot. The selected site comes
+/// first, and then the highest ballot.
+fn current_attempt(run: &DiagramSource<'_>, number: TransactionId) -> Option<(NodeId, Argument)> {
+    let attempts = run.nodes().filter_map(|node| {
+        let (site, disk) = run.cluster::<Site<ThreePhase>>().state(node)?;
+        // Ballot 0 is the coordinator's own attempt.
+        let ballot = site.led_ballot().filter(|ballot| *ballot > 0)?;
+        (disk.open_transaction == Some(number)).then_some((node, ballot))
+    });
+    let (node, ballot) =
+        attempts.max_by_key(|&(node, ballot)| (Some(node) == run.selected, ballot))?;
+    Some((node, ballot.into()))
+}
+
+/// Describes the current or latest attempt to finish a transaction after a timeout.
 pub(crate) fn describe(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
-    let start = run.latest(&|step| step.fired.is(&rules::TAKES_OVER) && concerns(step, number));
-    start.map_or_else(|| by_timeout(run, number), |start| by_quorum(run, number, start))
+    if let Some((leader, ballot)) = current_attempt(run, number) {
+        return Some(by_quorum(run, number, leader, ballot));
+    }
+    let panel = match run.latest(&|step| is_takeover(step, number)) {
+        Some(start) => by_quorum(run, number, start.node, start.fired.argument("ballot")?),
+        None => by_timeout(run, number)?,
+    };
+    Some(panel.past())
+}
+
+fn is_takeover(step: &Step, number: TransactionId) -> bool {
+    step.fired.is(&rules::TAKES_OVER) && concerns(step, number)
 }
 
 fn by_timeout(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
@@ -67,10 +91,19 @@ fn by_timeout(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
     Some(Panel::new("termination", title, Figure::Comparison(comparison)))
 }
 
-fn by_quorum(run: &DiagramSource<'_>, number: TransactionId, start: &Step) -> Option<Panel> {
-    let leader = start.node;
-    let ballot = start.fired.argument("ballot")?;
-    let later = run.steps.iter().copied().filter(|step| step.event >= start.event);
+fn by_quorum(
+    run: &DiagramSource<'_>,
+    number: TransactionId,
+    leader: NodeId,
+    ballot: Argument,
+) -> Panel {
+    let start = run.latest(&|step| {
+        step.node == leader
+            && is_takeover(step, number)
+            && step.fired.argument("ballot") == Some(ballot)
+    });
+    let later =
+        run.steps.iter().copied().filter(|step| start.is_some_and(|it| step.event >= it.event));
     let choice = later.clone().find(|step| step.node == leader && is_choice(&step.fired));
     let messages = run.messages::<Message<BallotMessage>>();
     let has_replied = |node: NodeId| {
@@ -110,9 +143,7 @@ fn by_quorum(run: &DiagramSource<'_>, number: TransactionId, start: &Step) -> Op
     let comparison =
         Comparison { headings, candidates, deciding_field: Some(0), ..Comparison::default() };
     let title = tr!(run, "{leader} collects the states");
-    Some(
-        Panel::new("termination", title, Figure::Comparison(comparison))
-            .key(Look::Solid(Tone::Leader), tr!(run, "✓ counts toward the quorum").to_owned())
-            .verdict(Tone::Leader, verdict),
-    )
+    Panel::new("termination", title, Figure::Comparison(comparison))
+        .key(Look::Solid(Tone::Leader), tr!(run, "✓ counts toward the quorum").to_owned())
+        .verdict(Tone::Leader, verdict)
 }

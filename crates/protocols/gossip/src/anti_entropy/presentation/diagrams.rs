@@ -8,10 +8,10 @@ use quorate_core::{Argument, NodeId, Tone, tr};
 use super::{diagram_trees, rules};
 use crate::anti_entropy::message::{Message, last_digits};
 use crate::anti_entropy::node::AntiEntropy;
-use crate::anti_entropy::settings::{Exchange, Settings};
+use crate::anti_entropy::settings::{Dissemination, Exchange, Settings};
 use crate::anti_entropy::state::{Disk, Item};
 use crate::anti_entropy::tree::DEPTH;
-use crate::presentation::diagram_store::{Snapshot, queues, replicas, timestamps};
+use crate::presentation::diagram_store::{self, Snapshot, queues, replicas, timestamps};
 
 /// Remembers the items that the site compared or stored.
 pub(crate) fn note(site: &AntiEntropy, disk: &Disk) -> Note {
@@ -46,18 +46,19 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             Tile::new(Look::Plain, tr!(run, "dormant certificate").to_owned()).symbol("(×)")
         }
     };
-    let is_merkle = Settings::of(run.state.parameters).exchange == Exchange::Merkle;
+    let settings = Settings::of(run.state.parameters);
+    let is_merkle = settings.exchange == Exchange::Merkle;
     // The trees of the latest update's origin are the likeliest to differ from a partner's.
     let origin = run.propagation.filter(|_| is_merkle).and_then(|it| it.arrivals().get(0));
     let site = run.selected.or(origin.map(|it| it.node)).unwrap_or(NodeId::new(0));
     let conversation = conversation(run, site);
-    let outbox = run.latest(&|step| step.fired.is(&rules::MAILS)).and_then(|step| {
-        Some(queues(run, step.node, run.cluster::<AntiEntropy>().durable(step.node)?, &|_| true))
-    });
+    let outbox = diagram_store::origin::<_, AntiEntropy>(run)
+        .filter(|_| settings.dissemination == Dissemination::Mail && run.state.processes.len() > 1)
+        .map(|(sender, store)| queues(run, sender, store, &|_| true));
     let panels = [
         is_merkle.then(|| diagram_trees::trees(run, conversation.as_ref())),
         Some(replicas::<_, AntiEntropy>(run, &certificate)),
-        conversation.map(|conversation| exchange(run, &conversation)),
+        exchange(run, site, conversation.as_ref()),
         decision(run),
         outbox,
         rumor(run),
@@ -114,11 +115,23 @@ fn conversation<'a>(run: &'a DiagramSource<'_>, node: NodeId) -> Option<Conversa
     Some(Conversation { start, partner, hops })
 }
 
+/// The other end of the latest message in flight that belongs to one of a site's exchanges.
+fn current_partner(run: &DiagramSource<'_>, site: NodeId) -> Option<NodeId> {
+    run.messages_in_flight().find_map(|(transit, message)| match message {
+        Message::Mail(_) | Message::Ack(_) | Message::Rumor(_) | Message::Feedback { .. } => None,
+        _ if transit.from == site => Some(transit.to),
+        _ => (transit.to == site).then_some(transit.from),
+    })
+}
+
 fn exchange(
     run: &DiagramSource<'_>,
-    Conversation { start, partner, hops }: &Conversation<'_>,
-) -> Panel {
-    let node = start.node;
+    node: NodeId,
+    conversation: Option<&Conversation<'_>>,
+) -> Option<Panel> {
+    let current = current_partner(run, node);
+    let partner = conversation.map(|it| it.partner).or(current)?;
+    let hops = conversation.map_or(&[][..], |it| &it.hops);
     let transits: Vec<_> = hops.iter().map(|hop| hop.transit).collect();
     let uses_checksums = hops.iter().any(|hop| matches!(hop.message, Message::Checksum(..)));
     let checksum = |node| {
@@ -129,7 +142,7 @@ fn exchange(
         let digits = checksum(node).map(|checksum| format!("{:04}", last_digits(checksum)));
         (node, digits.map_or_else(String::new, |digits| tr!(run, "checksum now {digits}")))
     };
-    let mut figure = run.lanes(vec![lane(node), lane(*partner)], &transits, &[]);
+    let mut figure = run.lanes(vec![lane(node), lane(partner)], &transits, &[]);
     if let Figure::Lanes(lanes) = &mut figure {
         for (arrow, hop) in lanes.arrows.iter_mut().zip(hops) {
             if let Message::Checksum(checksum, _) = hop.message {
@@ -137,14 +150,15 @@ fn exchange(
             }
         }
     }
-    let panel = Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure);
-    let step = hops.iter().rev().find_map(|hop| hop.step).unwrap_or(start);
-    let differ = checksum(node).zip(checksum(*partner)).is_some_and(|(own, other)| own != other);
-    if differ && step.fired.is(&rules::SAME) {
+    let panel = Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure)
+        .past_unless(current == Some(partner));
+    let step = hops.iter().rev().find_map(|hop| hop.step).or(conversation.map(|it| it.start));
+    let differ = checksum(node).zip(checksum(partner)).is_some_and(|(own, other)| own != other);
+    if differ && step.is_some_and(|step| step.fired.is(&rules::SAME)) {
         let text = tr!(run, "The compared checksums matched, but did not cover the latest updates");
-        return panel.verdict(Tone::Request, text.to_owned());
+        return Some(panel.verdict(Tone::Request, text.to_owned()));
     }
-    panel.narrating(run, Some(step))
+    Some(panel.narrating(run, step))
 }
 
 fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
@@ -164,24 +178,34 @@ fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
 
 /// The latest push of a rumor, and the feedback to it.
 fn rumor(run: &DiagramSource<'_>) -> Option<Panel> {
-    let push = run.latest(&|step| step.fired.is(&rules::TELLS))?;
-    let node = push.node;
-    let Argument::Node(partner) = push.fired.argument("partner")? else {
-        return None;
-    };
+    let mut open = run.messages_in_flight().filter_map(|(transit, message)| match message {
+        Message::Rumor(_) => Some((transit.from, transit.to)),
+        Message::Feedback { .. } => Some((transit.to, transit.from)),
+        _ => None,
+    });
+    let current = open.find(|(node, _)| run.selected.is_none_or(|selected| selected == *node));
+    let push = run.latest(&|step| step.fired.is(&rules::TELLS));
+    let recorded = push.and_then(|step| match step.fired.argument("partner")? {
+        Argument::Node(partner) => Some((step.node, partner)),
+        _ => None,
+    });
+    let (node, partner) = recorded.or(current)?;
     let mut transits = run.transits();
     transits.retain(|transit| match transit.message.downcast_ref() {
-        _ if transit.sent_at < push.at => false,
+        _ if push.is_some_and(|push| transit.sent_at < push.at) => false,
         Some(Message::Rumor(_)) => (transit.from, transit.to) == (node, partner),
         Some(Message::Feedback { .. }) => (transit.from, transit.to) == (partner, node),
         _ => false,
     });
     let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
     let stop = run.latest(&|step| {
-        step.node == node && step.event > push.event && step.fired.is(&rules::LOSES_INTEREST)
+        step.node == node
+            && push.is_some_and(|push| step.event > push.event)
+            && step.fired.is(&rules::LOSES_INTEREST)
     });
     Some(
         Panel::new("contact", tr!(run, "{node} contacts {partner}"), lanes)
-            .narrating(run, stop.or(Some(push))),
+            .narrating(run, stop.or(push))
+            .past_unless(current == Some((node, partner))),
     )
 }

@@ -9,8 +9,8 @@ use quorate_core::diagrams::{
 use quorate_core::text::{format_decimal, format_duration};
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Argument, Axis, Chart, NodeId, Origin, Parameters, Phrase, RuleFired, Scale, Series, SortedMap,
-    Status, Stroke, Tick, Tone, phrase, tr,
+    Axis, Chart, NodeId, Origin, Parameters, Phrase, RuleFired, Scale, Series, SortedMap, Status,
+    Stroke, Tick, Tone, phrase, tr,
 };
 
 use super::{diagram_tables, names, rules};
@@ -55,7 +55,7 @@ pub(crate) fn note(node: &Heartbeats, fired: &RuleFired, parameters: &Parameters
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let mut panels = Vec::new();
     if let Some(pair) = pair(run) {
-        panels.extend(suspicion(run, &pair));
+        panels.push(suspicion(run, &pair));
         panels.extend(gaps(run, &pair));
         panels.push(diagram_tables::detectors(run, &pair));
         panels.extend(diagram_tables::levels(run, &pair));
@@ -73,7 +73,7 @@ pub(super) struct Pair<'a> {
     pub(super) settings: Settings,
 }
 
-/// The selected or first running node, with a member that is down or was suspected last.
+/// The selected or first running node, with a member that is down or that it suspects.
 fn pair<'a>(run: &DiagramSource<'a>) -> Option<Pair<'a>> {
     let cluster = run.cluster::<Heartbeats>();
     let node = run
@@ -81,11 +81,8 @@ fn pair<'a>(run: &DiagramSource<'a>) -> Option<Pair<'a>> {
         .into_iter()
         .chain(run.nodes())
         .find(|node| cluster.status(*node) == Status::Up)?;
-    let suspected =
-        run.latest(&|step| step.node == node && diagram_tables::detector_of(step).is_some());
-    let suspected = suspected.and_then(|step| step.fired.argument("member"));
-    let (member, entry) = cluster.volatile(node)?.members.iter().min_by_key(|(id, _)| {
-        (cluster.status(*id) == Status::Up, suspected != Some(Argument::Node(*id)))
+    let (member, entry) = cluster.volatile(node)?.members.iter().min_by_key(|(id, entry)| {
+        (cluster.status(*id) == Status::Up, entry.suspicions.iter().all(Option::is_none))
     })?;
     Some(Pair { node, member: *member, entry, settings: Settings::of(cluster.parameters_of(node)) })
 }
@@ -115,10 +112,10 @@ fn periods(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> Vec<Period>
     periods.collect()
 }
 
-fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
+fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Panel {
     let Pair { node, member, settings, .. } = *pair;
     let periods = periods(run, node, member);
-    let start = periods.first()?.0;
+    let start = periods.first().map_or(run.state.now, |period| period.0);
     let end = run.time.now().max(start + SECOND);
     let threshold = settings.threshold;
     let top = f64::from(threshold) * 1.25;
@@ -171,11 +168,9 @@ fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
     };
     let title = tr!(run, "{node}'s suspicion of {member}");
     let note = note + &omission(run, pair, start).unwrap_or_default();
-    Some(
-        Panel::new("suspicion", title, Figure::Plot(Box::new(plot)))
-            .priority(PanelPriority::High)
-            .note(note),
-    )
+    Panel::new("suspicion", title, Figure::Plot(Box::new(plot)))
+        .priority(PanelPriority::High)
+        .note(note)
 }
 
 /// Mentions the last suspicion before the plot starts, which the table of detectors still counts.

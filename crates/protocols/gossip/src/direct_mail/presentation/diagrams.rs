@@ -10,7 +10,7 @@ use crate::direct_mail::Disk;
 use crate::direct_mail::message::Message;
 use crate::direct_mail::node::DirectMail;
 use crate::direct_mail::settings::Settings;
-use crate::presentation::diagram_store::{Snapshot, binding, queues, replicas, timestamps};
+use crate::presentation::diagram_store::{Snapshot, binding, origin, queues, replicas, timestamps};
 
 /// Remembers the site's items whenever it handles an update.
 pub(crate) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {
@@ -31,11 +31,11 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
 
 fn outbox(run: &DiagramSource<'_>) -> Option<Panel> {
     let cluster = run.cluster::<DirectMail>();
-    let sender = run.latest(&|step| step.fired.is(&rules::TAKES_UPDATE))?.node;
+    let (sender, store) = origin::<_, DirectMail>(run)?;
     let settings = Settings::of(cluster.parameters_of(sender));
     let is_listed =
         |node| settings.recipients(sender, cluster.len()).any(|recipient| recipient == node);
-    Some(queues(run, sender, cluster.durable(sender)?, &is_listed))
+    Some(queues(run, sender, store, &is_listed))
 }
 
 fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
@@ -47,21 +47,16 @@ fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
 /// The messages of the latest update, and any older Mail that it may overtake.
 fn delivery(run: &DiagramSource<'_>) -> Option<Panel> {
     let messages = run.messages::<Message>();
-    let updates = messages.iter().filter_map(|(transit, message)| match message {
-        Message::Mail(update) => Some((transit.from, update)),
-        Message::Ack(_) => None,
+    let (sender, store) = origin::<_, DirectMail>(run)?;
+    let update = store.accepted.last()?;
+    let first = messages.iter().find(|(_, message)| match message {
+        Message::Mail(mail) => mail.timestamp == update.timestamp,
+        Message::Ack(_) => false,
     });
-    let (sender, update) =
-        updates.max_by_key(|(sender, update)| (Some(*sender) == run.selected, update.timestamp))?;
-    let first = messages
-        .iter()
-        .find(|(_, message)| {
-matches!(message, Message::Mail(mail) if mail.timestamp == update.timestamp)
-})?
-        .0;
+    let start = first.map_or(run.state.now, |(transit, _)| transit.sent_at);
     let related = messages.iter().filter(|(transit, message)| match message {
         Message::Mail(other) => {
-            transit.from == sender && other.key == update.key && transit.ends_at >= first.sent_at
+            transit.from == sender && other.key == update.key && transit.ends_at >= start
         }
         Message::Ack(timestamp) => *timestamp == update.timestamp,
     });
@@ -70,8 +65,10 @@ matches!(message, Message::Mail(mail) if mail.timestamp == update.timestamp)
     nodes.extend(run.nodes().map(|node| (node, String::new())));
     let operation = update.operation();
     let title = tr!(run, "{sender} mails {operation}");
+    let is_queued = store.outbox.unacked.iter().any(|mail| mail.id().1 == update.timestamp);
     Some(
         Panel::new("messages", title, run.lanes(nodes, &related, &[]))
-            .priority(PanelPriority::Redundant),
+            .priority(PanelPriority::Redundant)
+            .past_unless(is_queued),
     )
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    DiagramSource, Fate, Figure, Header, Look, Note, Panel, PanelPriority, Plot, Tile,
+    DiagramSource, Fate, Figure, Header, Look, Note, Panel, PanelPriority, Plot, Tile, Transit,
 };
 use quorate_core::status::ProtocolStatus;
 use quorate_core::time::SECOND;
@@ -141,35 +141,48 @@ fn curve(run: &DiagramSource<'_>) -> Panel {
     panel.verdict(Tone::Neutral, verdict)
 }
 
-/// The latest contact that the selected or first site made.
+/// The contact that the selected or first site is making, or else its latest one.
 fn contact(run: &DiagramSource<'_>) -> Option<Panel> {
     let node = run.selected.unwrap_or(NodeId::new(0));
-    let messages = run.messages::<Message>();
-    let sent = messages.iter().filter(|(transit, _)| transit.from == node);
-    // A site that pulls also sends rumors in response to its peers' contacts.
     let pulls = Settings::of(run.cluster::<RumorMongering>().parameters_of(node)).mode.pulls();
-    let (first, _) = sent.rev().find(|&&(_, message)| {
-        matches!((message, pulls), (Message::Pull, true) | (Message::Rumor(_), false))
-    })?;
-    let partner = first.to;
+    // A site that pulls also sends rumors in response to its peers' contacts.
+    let is_opening = |(transit, message): &(&Transit, &Message)| {
+        transit.from == node
+            && matches!((message, pulls), (Message::Pull, true) | (Message::Rumor(_), false))
+    };
+    let is_response = |(transit, message): &(&Transit, &Message)| {
+        transit.to == node
+            && matches!(
+                (message, pulls),
+                (Message::Rumor(_), true) | (Message::Feedback { .. }, false)
+            )
+    };
+    let current = match run.messages_in_flight().find(is_opening) {
+        Some((opening, _)) => Some(opening.to),
+        None => run.messages_in_flight().find(is_response).map(|(response, _)| response.from),
+    };
+    let messages = run.messages::<Message>();
+    let first = messages.iter().copied().rfind(is_opening).map(|(transit, _)| transit);
+    let partner = first.map(|transit| transit.to).or(current)?;
+    let start = first.map_or(0, |transit| transit.sent_at);
     let related = messages.iter().filter(|(transit, message)| {
         let link = if matches!(message, Message::Feedback { .. }) {
             (transit.to, transit.from)
         } else {
             (transit.from, transit.to)
         };
-        transit.sent_at >= first.sent_at
-            && (link == (node, partner) || pulls && link == (partner, node))
+        transit.sent_at >= start && (link == (node, partner) || pulls && link == (partner, node))
     });
     let related: Vec<_> = related.map(|&(transit, _)| transit).collect();
     let outcome = run.latest(&|step| {
-        let stops =
-            step.node == node && step.at > first.sent_at && step.fired.is(&rules::LOSES_INTEREST);
+        let stops = step.node == node && step.at > start && step.fired.is(&rules::LOSES_INTEREST);
         stops || related.iter().any(|transit| transit.fate == Fate::Delivered(step.event))
     });
     let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &related, &[]);
     Some(
-        Panel::new("contact", tr!(run, "{node} contacts {partner}"), lanes).narrating(run, outcome),
+        Panel::new("contact", tr!(run, "{node} contacts {partner}"), lanes)
+            .narrating(run, outcome)
+            .past_unless(current == Some(partner)),
     )
 }
 

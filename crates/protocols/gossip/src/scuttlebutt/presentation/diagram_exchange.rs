@@ -34,6 +34,20 @@ fn digests_of(message: &Message) -> &[Digest] {
     }
 }
 
+/// The initiator and the partner of an exchange that a node is in. Its own exchange comes first.
+fn current_exchange(run: &DiagramSource<'_>, node: NodeId) -> Option<(NodeId, NodeId)> {
+    let open =
+        run.messages_in_flight().filter_map(|(&Transit { from, to, .. }, message)| match message {
+            Message::Syn { .. } if from == node => Some((0, (from, to))),
+            Message::SynAck { .. } if to == node => Some((1, (to, from))),
+            Message::SynAck { .. } if from == node => Some((2, (to, from))),
+            Message::Ack { .. } if from == node => Some((1, (from, to))),
+            Message::Ack { .. } if to == node => Some((2, (from, to))),
+            _ => None,
+        });
+    open.min_by_key(|(rank, _)| *rank).map(|(_, pair)| pair)
+}
+
 /// The latest exchange that the selected or first node started, or in which it found a difference.
 pub(super) fn panels(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
     let followed = run.selected.unwrap_or(NodeId::new(0));
@@ -52,11 +66,11 @@ pub(super) fn panels(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
         step.and_then(|step| find(&|(transit, _)| transit.fate == Fate::Delivered(step.event)));
     let first =
         std::iter::successors(handled, |last| find(&|request| responds_to(*last, request))).last();
-    let syn = first.filter(|(_, message)| matches!(message, Message::Syn { .. })).or(own)?;
+    let syn = first.filter(|(_, message)| matches!(message, Message::Syn { .. })).or(own);
     let chain: Vec<_> =
-        std::iter::successors(Some(syn), |last| find(&|response| responds_to(response, *last)))
-            .collect();
-    let Transit { from: node, to: partner, .. } = *syn.0;
+        std::iter::successors(syn, |last| find(&|response| responds_to(response, *last))).collect();
+    let current = current_exchange(run, followed);
+    let (node, partner) = syn.map(|(transit, _)| (transit.from, transit.to)).or(current)?;
     let transits: Vec<_> = chain.iter().map(|&(transit, _)| transit).collect();
     let mut figure =
         run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
@@ -68,10 +82,11 @@ pub(super) fn panels(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
     }
     let outcome = run
         .latest(&|step| transits.iter().any(|transit| transit.fate == Fate::Delivered(step.event)));
-    Some([
+    let panels = [
         Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure),
         digests(run, [node, partner], &chain).narrating(run, outcome),
-    ])
+    ];
+    Some(panels.map(|panel| panel.past_unless(current == Some((node, partner)))))
 }
 
 /// Labels a message with the entries that it carries.

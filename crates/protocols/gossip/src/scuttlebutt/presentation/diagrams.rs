@@ -31,8 +31,12 @@ pub(crate) fn note(node: &Scuttlebutt, fired: &RuleFired, parameters: &Parameter
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let mut panels = vec![versions(run)];
     panels.extend(diagram_exchange::panels(run).into_iter().flatten());
-    panels.extend(entries(run));
-    panels.extend(rates(run));
+    if let Some(entries) = entries(run) {
+        panels.push(entries);
+        if Settings::of(run.state.parameters).flow_control {
+            panels.push(rates(run));
+        }
+    }
     panels
 }
 
@@ -136,18 +140,22 @@ fn entries(run: &DiagramSource<'_>) -> Option<Panel> {
     (!newest.is_empty()).then_some(panel)
 }
 
-/// The write rates, once flow control has intervened.
-fn rates(run: &DiagramSource<'_>) -> Option<Panel> {
-    let step = run.steps.iter().rfind(|step| {
+/// The write rates, and the latest intervention of flow control.
+fn rates(run: &DiagramSource<'_>) -> Panel {
+    let step = run.steps.iter().copied().rfind(|step| {
         step.fired.is(&rules::DELAYS)
             || step.fired.is(&rules::GIVES_RATE)
             || step.fired.is(&rules::LEAVES_OUT)
-    })?;
+    });
+    let actor = step.map(|step| step.node);
     let writes = |rate: u32| format_decimal(f64::from(rate) / f64::from(ONE_WRITE), 2);
     // One message can both raise and halve a rate, so the result alone can look like an increase.
-    let HalvedRate(halved) = *step.note.downcast_ref()?;
+    let halved = step.and_then(|step| step.note.downcast_ref::<HalvedRate>()?.0);
     // Quota in flight counts toward neither node's rate.
-    let mut sent = run.in_flight.iter().filter(|it| (it.from, it.sent_at) == (step.node, step.at));
+    let mut sent = run
+        .in_flight
+        .iter()
+        .filter(|it| step.is_some_and(|step| (it.from, it.sent_at) == (step.node, step.at)));
     let transfer = sent.find_map(|transit| match transit.message.downcast_ref()? {
         Message::SynAck { transferred_rate: quota @ 1.., .. } => Some((transit.to, *quota)),
         _ => None,
@@ -155,9 +163,9 @@ fn rates(run: &DiagramSource<'_>) -> Option<Panel> {
     let rows = run.nodes().filter_map(|node| {
         let state = run.cluster::<Scuttlebutt>().volatile(node)?;
         let mut rate = writes(state.rate);
-        if node == step.node && halved == Some(state.rate) {
+        if Some(node) == actor && halved == Some(state.rate) {
             rate = format!("{} ÷ 2 = {rate}", writes(2 * state.rate));
-        } else if let Some((peer, quota)) = transfer.filter(|_| node == step.node) {
+        } else if let Some((peer, quota)) = transfer.filter(|_| Some(node) == actor) {
             let quota = writes(quota);
             rate = tr!(run, "{rate} (sent {quota} to {peer})");
         }
@@ -168,10 +176,10 @@ fn rates(run: &DiagramSource<'_>) -> Option<Panel> {
         tr!(run, "Writes per round").to_owned(),
         tr!(run, "Queued writes").to_owned(),
     ];
-    let panel = Panel::new(
+    Panel::new(
         "rates",
         tr!(run, "Flow control").to_owned(),
         Figure::text_table(headings, rows.collect()),
-    );
-    Settings::of(run.state.parameters).flow_control.then(|| panel.narrating(run, Some(step)))
+    )
+    .narrating(run, step)
 }

@@ -117,7 +117,7 @@ pub(super) fn refutation(run: &DiagramSource<'_>) -> Option<Panel> {
         false => tr!(run, "{node} updates its entry for {member}"),
     };
     let note = tr!(run, "Only {member} can increase its incarnation.");
-    Some(Panel::new("refutation", title, Figure::VerticalPhases(milestones)).note(note))
+    Some(Panel::new("refutation", title, Figure::VerticalPhases(milestones)).note(note).past())
 }
 
 /// The rule by which `new` replaces `old`. With a bug enabled, there may be none.

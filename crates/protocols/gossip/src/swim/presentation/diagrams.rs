@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Step, Tile, names};
+use quorate_core::diagrams::{
+    DiagramSource, Figure, Header, Look, Note, Panel, Step, Tile, Transit, names,
+};
 use quorate_core::text::{format_decimal, format_duration};
 use quorate_core::time::SECOND;
 use quorate_core::{Argument, NodeId, Parameters, RuleFired, Status, Tick, TimerKind, Tone, tr};
@@ -107,29 +109,67 @@ pub(super) fn belief(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> O
     Some(Tile { remaining, ..tile.symbol(symbol) })
 }
 
-/// The latest indirect probe whose target is still in doubt or, if there is none, the latest probe
-/// of the selected or first member.
-fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
+/// Identifies a probe.
+#[derive(Clone, Copy, PartialEq)]
+struct ProbeId {
+    prober: NodeId,
+    target: NodeId,
+    sequence: u32,
+}
+
+/// The probe that a member is waiting for, and whether it has asked helpers.
+fn open_probe(run: &DiagramSource<'_>, prober: NodeId) -> Option<(ProbeId, bool)> {
+    let probe = run.cluster::<Swim>().volatile(prober)?.probe.as_ref()?;
+    let id = ProbeId { prober, target: probe.target, sequence: probe.sequence };
+    Some((id, probe.helpers.is_some()))
+}
+
+/// The probe that a direct Ping starts.
+fn started_probe(transit: &Transit, message: &Message) -> Option<ProbeId> {
+    let Body::Ping { sequence, origin: None } = message.body else { return None };
+    Some(ProbeId { prober: transit.from, target: transit.to, sequence })
+}
+
+/// An indirect probe that is open or whose target is still in doubt or, if there is none, the
+/// latest probe of the selected or first member.
+fn notable_probe(run: &DiagramSource<'_>, messages: &[(&Transit, &Message)]) -> Option<ProbeId> {
     let cluster = run.cluster::<Swim>();
-    let messages = run.messages::<Message>();
-    let indirect = messages.iter().rev().find_map(|(transit, message)| {
-        let Body::PingRequest { sequence, target } = message.body else { return None };
-        let state = cluster.volatile(transit.from)?;
-        let is_open = state.suspicions.contains_key(&target) || state.probe_count == sequence;
-        (is_open && run.selected.is_none_or(|node| node == transit.from || node == target))
-            .then_some((transit.from, target, sequence, transit.sent_at))
-    });
+    let is_wanted = |id: ProbeId| run.selected.is_none_or(|it| it == id.prober || it == id.target);
+    let mut open = run.selected.into_iter().chain(run.nodes()).filter_map(|it| open_probe(run, it));
+    if let Some((id, _)) = open.find(|&(id, is_indirect)| is_indirect && is_wanted(id)) {
+        return Some(id);
+    }
+    for (transit, message) in messages.iter().rev() {
+        if let Body::PingRequest { sequence, target } = message.body
+            && let Some(state) = cluster.volatile(transit.from)
+            && (state.suspicions.contains_key(&target) || state.probe_count == sequence)
+        {
+            let id = ProbeId { prober: transit.from, target, sequence };
+            if is_wanted(id) {
+                return Some(id);
+            }
+        }
+    }
     let followed =
         run.selected.or_else(|| run.nodes().find(|node| cluster.volatile(*node).is_some()))?;
-    let (ping, number) = messages.iter().rev().find_map(|(transit, message)| {
-        let Body::Ping { sequence, origin: None } = message.body else { return None };
-        let matches = indirect.map_or(transit.from == followed, |(from, to, number, at)| {
-            (transit.from, transit.to, sequence) == (from, to, number) && transit.sent_at <= at
-        });
-        matches.then_some((*transit, sequence))
-    })?;
-    let prober = ping.from;
-    let target = ping.to;
+    if let Some((id, _)) = open_probe(run, followed) {
+        return Some(id);
+    }
+    let mut sent = messages.iter().rev().filter(|(transit, _)| transit.from == followed);
+    sent.find_map(|(transit, message)| started_probe(transit, message))
+}
+
+fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
+    let messages = run.messages::<Message>();
+    let id @ ProbeId { prober, target, sequence: number } = notable_probe(run, &messages)?;
+    let is_open = open_probe(run, prober).is_some_and(|(open, _)| open == id);
+    let ping =
+        messages.iter().rfind(|(transit, message)| started_probe(transit, message) == Some(id));
+    let start = match ping {
+        Some((ping, _)) => ping.sent_at,
+        None if is_open => run.state.now,
+        None => return None,
+    };
     let related = messages.iter().filter(|(transit, message)| {
         let probe = match message.body {
             Body::Ping { sequence, origin } => (origin.unwrap_or(transit.from), sequence),
@@ -138,7 +178,7 @@ fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
             Body::Nack { sequence } => (transit.to, sequence),
             Body::Gossip | Body::PushPull { .. } => return false,
         };
-        probe == (prober, number) && transit.sent_at >= ping.sent_at
+        probe == (prober, number) && transit.sent_at >= start
     });
     let related: Vec<_> = related.map(|&(transit, _)| transit).collect();
     let mut nodes = vec![(prober, tr!(run, "prober").to_owned())];
@@ -155,7 +195,7 @@ fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
             || step.fired.is(&rules::IS_REACHED)
             || step.fired.is(&rules::IS_NOT_ANSWERED);
         ends && step.node == prober
-            && step.at > ping.sent_at
+            && step.at > start
             && step.fired.argument("target") == Some(target.into())
     });
     let mut figure = run.lanes(nodes, &related, &[]);
@@ -165,7 +205,7 @@ fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
             arrow.name.clone_into(&mut arrow.label);
         }
     }
-    Some(Panel::new("probe", title, figure).narrating(run, outcome))
+    Some(Panel::new("probe", title, figure).narrating(run, outcome).past_unless(is_open))
 }
 
 /// The latest change that a message made to a membership list.
@@ -196,7 +236,7 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
         [(tr!(run, "{node}'s list"), previous.and_then(status)), (source, status(step))]
     };
     let title = tr!(run, "{node} updates its entry for {member}");
-    Some(Panel::new("update", title, status_table(run, old, new)).narrating(run, Some(step)))
+    Some(Panel::new("update", title, status_table(run, old, new)).narrating(run, Some(step)).past())
 }
 
 /// A status and the name of its source.
@@ -223,23 +263,40 @@ fn status_table(run: &DiagramSource<'_>, old: SourcedStatus, new: SourcedStatus)
     Figure::text_table(headings, vec![row(old, false), row(new, true)])
 }
 
-/// The stages in the detection of the latest crash or pause.
+/// A member that is down, although a running member still lists it as alive or suspect.
+fn undetected_failure(run: &DiagramSource<'_>) -> Option<NodeId> {
+    let cluster = run.cluster::<Swim>();
+    let is_up = |node: &NodeId| cluster.status(*node) == Status::Up;
+    run.nodes().filter(|member| !is_up(member)).find(|member| {
+        let mut entries = run
+            .nodes()
+            .filter(is_up)
+            .filter_map(|node| cluster.volatile(node)?.members.get(*member));
+        entries.any(|status| matches!(status.state, State::Alive | State::Suspect))
+    })
+}
+
+/// The stages in the detection of a crash or pause that is in progress, or else of the latest one.
 fn detection(run: &DiagramSource<'_>) -> Option<Panel> {
-    let states = run.nodes().filter_map(|node| Some((node, run.record.roles(node).next_back()?)));
-    let (member, fault) = states
-        .filter(|(_, change)| change.status != Status::Up)
-        .max_by_key(|(_, change)| change.at)?;
+    let last_change = |node| run.record.roles(node).next_back();
+    let current = undetected_failure(run);
+    let down =
+        run.nodes().filter(|node| last_change(*node).is_some_and(|it| it.status != Status::Up));
+    let member = current.or_else(|| down.max_by_key(|node| last_change(*node).map(|it| it.at)))?;
+    let since = last_change(member).map_or(run.state.now, |change| change.at);
     let steps =
-        run.steps.iter().filter(|step| step.at >= fault.at && subject(&step.fired) == Some(member));
+        run.steps.iter().filter(|step| step.at >= since && subject(&step.fired) == Some(member));
     let suspected = steps.clone().find(|step| step.fired.is(&rules::SUSPECTS));
     let declared = steps.clone().find(|step| step.fired.is(&rules::DECLARES_DEAD));
-    let mut events = vec![(fault.at, format!("{member} {}", run.status_name(fault.status)))];
+    let status = run.status_name(run.cluster::<Swim>().status(member));
+    let mut events = vec![(since, format!("{member} {status}"))];
     events
         .extend(suspected.map(|Step { at, node, .. }| (*at, tr!(run, "{node} suspects {member}"))));
     events.extend(
         declared.map(|Step { at, node, .. }| (*at, tr!(run, "{node} declares {member} dead"))),
     );
-    let panel = Panel::timeline(run, tr!(run, "Detecting {member}'s failure"), events);
+    let panel = Panel::timeline(run, tr!(run, "Detecting {member}'s failure"), events)
+        .past_unless(current.is_some());
     let Some(Step { node, .. }) = declared.or(suspected) else { return Some(panel) };
     let timeouts = steps
         .filter(|step| step.node == *node)

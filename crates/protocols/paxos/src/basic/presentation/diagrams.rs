@@ -8,10 +8,12 @@ use quorate_core::diagrams::{
 use quorate_core::{Command, RuleFired, Tone, tr};
 
 use super::rules;
+use crate::basic::proposer::Phase;
 use crate::basic::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout};
 use crate::presentation::diagram_ballots::{
-    AcceptorState, Act, Ballot, by_ballot, phases, table, value_name,
+    AcceptorState, Act, Ballot, by_ballot, table, value_name,
 };
+use crate::presentation::diagram_phases::{self, Progress, phases};
 
 type Messages<'a> = [(&'a Transit, &'a Message)];
 
@@ -58,7 +60,10 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
                 "A ballot is a numbered proposal. A quorum is {quorum} of {count} acceptor."
                     | "A ballot is a numbered proposal. A quorum is {quorum} of {count} acceptors."
             ));
-    let mut panels = vec![phases(run, ballots.last()), table];
+    let current = diagram_phases::current(&known_ballots(run)).map(|(id, progress)| {
+        (ballot(run, groups.get(&id).map_or(&[], Vec::as_slice), id, layout), progress)
+    });
+    let mut panels = vec![phases(run, current), table];
     panels.extend(value_choice(run, &messages));
     let selected = ballots.iter().rfind(|ballot| ballot.header.node == run.selected);
     panels.extend(selected.or_else(|| ballots.last()).map(|ballot| {
@@ -66,6 +71,24 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         ballot.lanes(run, tr!(run, "Messages of ballot {id}"))
     }));
     panels
+}
+
+/// The ballots that each node has promised, has learned or is running.
+fn known_ballots(run: &DiagramSource<'_>) -> Vec<(ProposalId, Progress)> {
+    let cluster = run.cluster::<BasicPaxos>();
+    let mut known = Vec::new();
+    for node in run.nodes() {
+        let promised = cluster.durable(node).and_then(|disk| disk.promised);
+        known.extend(promised.map(|id| (id, Progress::Promised)));
+        let Some(server) = cluster.volatile(node) else { continue };
+        match (server.learner.learned(), server.proposer.phase()) {
+            (Some(learned), _) => known.push((learned.id, Progress::Learned)),
+            (None, Phase::Preparing { id, .. }) => known.push((*id, Progress::Preparing)),
+            (None, Phase::Accepting { proposal }) => known.push((proposal.id, Progress::Accepting)),
+            (None, Phase::Idle | Phase::BackingOff) => {}
+        }
+    }
+    known
 }
 
 fn name(id: ProposalId) -> String {
@@ -196,5 +219,5 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
     let title = tr!(run, "{node} picks a value for {number}");
     let rule = tr!(run, "The highest reported ballot wins.").to_owned();
     let panel = Panel::new("value", title, Figure::Comparison(comparison));
-    Some(Panel { request, ..panel.note(rule).verdict(Tone::Leader, verdict) })
+    Some(Panel { request, ..panel.note(rule).verdict(Tone::Leader, verdict).past() })
 }

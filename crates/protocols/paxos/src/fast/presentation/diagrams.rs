@@ -10,13 +10,15 @@ use quorate_core::{Command, NodeId, NodeSet, RuleFired, Tone, tr};
 
 use super::rules;
 use crate::fast::FastPaxos;
+use crate::fast::coordinator::Phase;
 use crate::fast::message::{Message, Proposal};
 use crate::fast::pick::ValueSelection;
 use crate::fast::quorums::Quorums;
 use crate::fast::round::Round;
 use crate::presentation::diagram_ballots::{
-    AcceptorState, Act, Ballot, by_ballot, phases, table, value_name,
+    AcceptorState, Act, Ballot, by_ballot, table, value_name,
 };
+use crate::presentation::diagram_phases::{self, Progress, phases};
 
 /// Remembers rejections, value selections and fast decisions.
 pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
@@ -66,14 +68,34 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         let text = tr!(run, "Recovery quorum: {members}");
         table = table.verdict(Tone::Neutral, text);
     }
-    let mut panels = vec![phases(run, ballots.last()), table];
-    panels.extend(value_choice(run));
+    let current = diagram_phases::current(&known_rounds(run)).map(|(round, progress)| {
+        (ballot(run, rounds.get(&round).map_or(&[], Vec::as_slice), round, quorums), progress)
+    });
+    let mut panels = vec![phases(run, current), table];
+    panels.extend(value_choice(run).map(Panel::past));
     panels.extend(ballots.last().map(|ballot| {
         let id = &ballot.header.id;
         ballot.lanes(run, tr!(run, "Messages of round {id}"))
     }));
-    panels.extend(delays(run));
+    panels.extend(delays(run).map(Panel::past));
     panels
+}
+
+/// The rounds that each node has promised, has learned or is coordinating.
+fn known_rounds(run: &DiagramSource<'_>) -> Vec<(Round, Progress)> {
+    let cluster = run.cluster::<FastPaxos>();
+    let mut known = Vec::new();
+    for node in run.nodes() {
+        let promised = cluster.durable(node).and_then(|disk| disk.promised);
+        known.extend(promised.map(|round| (round, Progress::Promised)));
+        let Some(server) = cluster.volatile(node) else { continue };
+        match (server.learner.learned(), server.coordinator.phase()) {
+            (Some(learned), _) => known.push((learned.round, Progress::Learned)),
+            (None, Phase::Preparing { round, .. }) => known.push((*round, Progress::Preparing)),
+            (None, phase) => known.extend(phase.round().map(|round| (round, Progress::Accepting))),
+        }
+    }
+    known
 }
 
 /// The path of a value that was chosen without a collision, compared with a path through a leader.

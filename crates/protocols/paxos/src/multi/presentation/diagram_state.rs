@@ -25,9 +25,14 @@ pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
     )
 }
 
-/// The latest members that each server knows of, if the membership has changed.
+/// The latest members that each server knows of, if the membership varies.
 pub(super) fn configurations(run: &DiagramSource<'_>) -> Option<Panel> {
-    let change = run.latest(&|step| super::diagrams::is_about_members(&step.fired))?;
+    let mut servers = run.nodes().filter_map(|node| run.cluster::<MultiPaxos>().volatile(node));
+    servers.find(|server| {
+        let members = &server.config.members;
+        members.latest_first_slot() > 1 || !members.non_members(u64::MAX).is_empty()
+    })?;
+    let change = run.latest(&|step| super::diagrams::is_about_members(&step.fired));
     let columns = vec![
         ("voters", tr!(run, "Members").to_owned()),
         ("from", tr!(run, "From slot").to_owned()),
@@ -44,7 +49,7 @@ pub(super) fn configurations(run: &DiagramSource<'_>) -> Option<Panel> {
         ])
     });
     let title = tr!(run, "Latest configuration known").to_owned();
-    Some(Panel::new("configurations", title, table).narrate(run, Tone::Leader, Some(change)))
+    Some(Panel::new("configurations", title, table).narrate(run, Tone::Leader, change))
 }
 
 /// The quorum size of each phase, if the two differ.

@@ -95,13 +95,16 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         _ => true,
     });
     let messages = messages.iter().map(|&(transit, _)| transit).collect();
-    let (promises, promised) = promises(run).unzip();
+    let proposer = proposer(run);
+    let (promises, promised) = promises(run, proposer).unzip();
     let quorums = diagram_state::quorums(run);
-    let overlap = promised.filter(|_| quorums.is_some()).map(|it| overlap(run, it));
+    let overlap = promised
+        .filter(|_| quorums.is_some())
+        .map(|it| overlap(run, it).past_unless(proposer.is_some()));
     let panels = [
-        Some(phases(run).priority(PanelPriority::High)),
+        Some(phases(run, proposer).priority(PanelPriority::High)),
         Some(logs.note(note)),
-        takeover(run),
+        takeover(run, proposer),
         promises.map(|it| it.priority(PanelPriority::High)),
         diagram_state::configurations(run),
         quorums,
@@ -144,15 +147,62 @@ fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position
     matrix.rows.push(Row::new(header, tiles));
 }
 
-/// The promises that the latest candidate had received when it won, or has received so far.
-fn promises(run: &DiagramSource<'_>) -> Option<(Panel, Responses)> {
-    let latest =
-        run.latest(&|step| step.fired.is(&rules::PREPARES) || step.fired.is(&rules::LEADS))?;
-    let node = latest.node;
-    let start =
-        run.steps.iter().rfind(|step| step.node == node && step.fired.is(&rules::PREPARES))?;
-    let (number, slot) = (start.fired.argument("ballot")?, start.fired.argument("slot")?);
-    let end = if latest.fired.is(&rules::LEADS) { latest.event } else { u64::MAX };
+/// A server that is running a ballot.
+#[derive(Clone, Copy)]
+struct Proposer<'a> {
+    server: &'a MultiPaxos,
+    ballot: u64,
+}
+
+/// The selected server if it is running a ballot, or else the server with the highest ballot.
+fn proposer<'a>(run: &DiagramSource<'a>) -> Option<Proposer<'a>> {
+    let proposers = run.nodes().filter_map(|node| {
+        let (server, disk) = run.cluster::<MultiPaxos>().state(node)?;
+        let is_proposing = matches!(server.role, Role::Candidate(_) | Role::Leader(_));
+        is_proposing.then_some(Proposer { server, ballot: disk.promised.0 })
+    });
+    proposers.max_by_key(|it| (Some(it.server.me) == run.selected, it.ballot))
+}
+
+/// The first phase of a ballot.
+struct Campaign {
+    node: NodeId,
+    number: Argument,
+    /// The first slot that the Prepare covers.
+    slot: Argument,
+    needed: usize,
+    /// The event in which the node won, or `u64::MAX`.
+    end: u64,
+}
+
+/// The proposer's campaign or, without a proposer, the latest one.
+fn campaign(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<Campaign> {
+    let is_start = |step: &Step| step.fired.is(&rules::PREPARES);
+    let node = match proposer {
+        Some(proposer) => proposer.server.me,
+        None => run.latest(&|step| is_start(step) || step.fired.is(&rules::LEADS))?.node,
+    };
+    let Some(start) = run.latest(&|step| step.node == node && is_start(step)) else {
+        let Proposer { server, ballot } = proposer?;
+        let slot = server.last_executed + 1;
+        let needed = server.config.quorum_sizes(slot).0;
+        return Some(Campaign { node, number: ballot.into(), slot: slot.into(), needed, end: 0 });
+    };
+    let victory = run.latest(&|step| {
+        step.node == node && step.event >= start.event && step.fired.is(&rules::LEADS)
+    });
+    Some(Campaign {
+        node,
+        number: start.fired.argument("ballot")?,
+        slot: start.fired.argument("slot")?,
+        needed: *start.note.downcast_ref()?,
+        end: victory.map_or(u64::MAX, |step| step.event),
+    })
+}
+
+/// The promises that a candidate had received when it won, or has received so far.
+fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(Panel, Responses)> {
+    let Campaign { node, number, slot, needed, end } = campaign(run, proposer)?;
     let messages = run.messages::<Message>();
     let report = |from: NodeId| {
         let mut received = messages.iter().filter(|(transit, _)| {
@@ -182,7 +232,6 @@ fn promises(run: &DiagramSource<'_>) -> Option<(Panel, Responses)> {
     });
     let candidates: Vec<_> = candidates.collect();
     let count = candidates.len();
-    let needed: &usize = start.note.downcast_ref()?;
     let headings = vec![tr!(run, "From").to_owned(), tr!(run, "Slot: command (ballot)").to_owned()];
     let comparison = Comparison { headings, candidates, ..Comparison::default() };
     let [number, slot] = [number, slot].map(|argument| argument.render(run.language));
@@ -190,15 +239,16 @@ fn promises(run: &DiagramSource<'_>) -> Option<(Panel, Responses)> {
     let note = tr!(run, "One Prepare covers slots {slot} and up.");
     let verdict =
         tr!(run, "{count} promise, {needed} needed" | "{count} promises, {needed} needed");
-    let tone = if count >= *needed { Tone::Success } else { Tone::Request };
+    let tone = if count >= needed { Tone::Success } else { Tone::Request };
     let responses = Responses {
         id: "promises",
         heading: tr!(run, "Phase 1: Prepare"),
         tile: Tile::new(Look::Solid(Tone::Request), tr!(run, "promised ballot {number}")),
         senders: comparison.candidates.iter().filter_map(|it| it.node).collect(),
-        needed: *needed,
+        needed,
     };
-    let panel = Panel::new("promises", title, Figure::Comparison(comparison));
+    let panel = Panel::new("promises", title, Figure::Comparison(comparison))
+        .past_unless(proposer.is_some());
     Some((panel.note(note).verdict(tone, verdict), responses))
 }
 
@@ -257,29 +307,21 @@ fn overlap(run: &DiagramSource<'_>, promised: Responses) -> Panel {
     Panel::new("overlap", tr!(run, "Responses counted").to_owned(), table)
 }
 
-fn phases(run: &DiagramSource<'_>) -> Panel {
-    let cluster = run.cluster::<MultiPaxos>();
-    let proposers = run.nodes().filter_map(|node| {
-        let (state, disk) = cluster.state(node)?;
-        let stage = match state.role {
-            Role::Candidate(_) => 0,
-            Role::Leader(_) => 1,
-            Role::Follower | Role::PreCandidate(_) => return None,
-        };
-        Some((disk.promised.0, (node, stage)))
-    });
-    let latest = proposers.max();
-    let title = match latest {
-        Some((ballot, (node, _))) => {
-            tr!(run, "{node} runs ballot {ballot}")
-        }
-        None => tr!(run, "No leader").to_owned(),
+fn phases(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Panel {
+    let Some(Proposer { server, ballot }) = proposer else {
+        return Panel::new("phases", tr!(run, "No leader").to_owned(), stages(run, None));
     };
-    Panel::new("phases", title, stages(run, latest.map(|(_, stage)| stage)))
+    let node = server.me;
+    let stages = stages(run, Some((node, usize::from(server.role.is_leader()))));
+    Panel::new("phases", tr!(run, "{node} runs ballot {ballot}"), stages)
 }
 
-fn takeover(run: &DiagramSource<'_>) -> Option<Panel> {
-    let elected = run.latest(&|step| step.fired.is(&rules::LEADS))?;
+/// The values that the proposer picked when it won or, until it has, those of the latest winner.
+fn takeover(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<Panel> {
+    let leader = proposer.map(|it| it.server).filter(|server| server.role.is_leader());
+    let elected = run.latest(&|step| {
+        step.fired.is(&rules::LEADS) && leader.is_none_or(|server| server.me == step.node)
+    })?;
     let node = elected.node;
     let slots = recovered_slots(run, elected);
     if slots.is_empty() {
@@ -303,7 +345,7 @@ fn takeover(run: &DiagramSource<'_>) -> Option<Panel> {
     };
     let title = tr!(run, "{node} picks the values");
     let rule = tr!(run, "The highest reported ballot wins.").to_owned();
-    Some(Panel::new("values", title, Figure::Comparison(comparison)).note(rule))
+    Some(Panel::new("values", title, Figure::Comparison(comparison)).note(rule).past())
 }
 
 /// The adopted ballot and the proposed command of each slot that a new leader recovered.
