@@ -130,6 +130,12 @@ fn started_probe(transit: &Transit, message: &Message) -> Option<ProbeId> {
     Some(ProbeId { prober: transit.from, target: transit.to, sequence })
 }
 
+/// The direct Ping of a probe, unless it has left the record.
+fn first_ping<'a>(messages: &[(&'a Transit, &Message)], id: ProbeId) -> Option<&'a Transit> {
+    let ping = messages.iter().rfind(|(transit, body)| started_probe(transit, body) == Some(id));
+    ping.map(|(transit, _)| *transit)
+}
+
 /// An indirect probe that is open or whose target is still in doubt or, if there is none, the
 /// latest probe of the selected or first member.
 fn notable_probe(run: &DiagramSource<'_>, messages: &[(&Transit, &Message)]) -> Option<ProbeId> {
@@ -145,7 +151,9 @@ fn notable_probe(run: &DiagramSource<'_>, messages: &[(&Transit, &Message)]) -> 
             && (state.suspicions.contains_key(&target) || state.probe_count == sequence)
         {
             let id = ProbeId { prober: transit.from, target, sequence };
-            if is_wanted(id) {
+            // A restart resets the sequence numbers, so an old request can match a new probe.
+            let is_over = open_probe(run, id.prober).is_none_or(|(open, _)| open != id);
+            if is_wanted(id) && is_over && first_ping(messages, id).is_some() {
                 return Some(id);
             }
         }
@@ -163,13 +171,7 @@ fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
     let messages = run.messages::<Message>();
     let id @ ProbeId { prober, target, sequence: number } = notable_probe(run, &messages)?;
     let is_open = open_probe(run, prober).is_some_and(|(open, _)| open == id);
-    let ping =
-        messages.iter().rfind(|(transit, message)| started_probe(transit, message) == Some(id));
-    let start = match ping {
-        Some((ping, _)) => ping.sent_at,
-        None if is_open => run.state.now,
-        None => return None,
-    };
+    let start = first_ping(&messages, id).map_or(run.state.now, |ping| ping.sent_at);
     let related = messages.iter().filter(|(transit, message)| {
         let probe = match message.body {
             Body::Ping { sequence, origin } => (origin.unwrap_or(transit.from), sequence),
