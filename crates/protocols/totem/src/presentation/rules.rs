@@ -26,7 +26,7 @@ quorate_core::rules! {
     REPEATS_TOKEN(node, next) from "Totem §5.2, token retransmission" is minor =
         "{node} retransmits the token because it has no evidence that {next} received it";
     LOSES_TOKEN(node, ring) from "Totem §6.2.1, token loss timeout" marks Fault =
-        "{node} times out waiting for ring {ring}'s token and gathers a new membership";
+        "{node} times out waiting for the token of ring {ring} and gathers a new membership";
     MISSES_COMMIT_TOKEN(node) from "Totem §6.2.1, token loss timeout" marks Fault =
         "{node} times out waiting for the commit token and restarts the gather phase";
     HEARS_STRANGER(node, peer, ring) from "Totem §6.2.1, foreign message" =

@@ -45,7 +45,8 @@ impl Inspect<Disk> for Totem {
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
         let ring = &self.ring;
-        let headline = text!("ring {ring}", ring = ring.id);
+        // With the word "ring", the name would not fit inside the node.
+        let headline = text!("{value}", value = ring.id);
         let mut view = NodeView::new(self.summary(disk), headline);
         view.badge = match (ring.gaps().count(), self.send_queue.len()) {
             (0, 0) => {

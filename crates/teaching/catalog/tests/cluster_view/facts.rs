@@ -35,6 +35,14 @@ fn each_node_shows_the_fact_that_matters() {
 }
 
 #[test]
+fn the_nodes_of_two_rings_with_one_number_show_different_names() {
+    let run = timeline("totem n5 x7 w0~1000 cut AB-CDE", 2_500);
+    let picture = ClusterPicture::new(&run, &options(), &Highlights::default(), true);
+    let names = find_by_class(&picture.shape, "headline").into_iter().map(|it| it.content());
+    assert_eq!(Vec::from_iter(names), ["12·A", "12·A", "12·C", "12·C", "12·C"]);
+}
+
+#[test]
 fn only_an_accused_node_shows_what_its_peers_believe() {
     for (script, time, expected) in [
         ("swim n3 c0~500 crash C", 9_000, &["dead to A,B"][..]),
