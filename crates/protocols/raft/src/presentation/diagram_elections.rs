@@ -74,19 +74,20 @@ impl Campaign {
         });
         campaigns.max_by_key(|(rank, _)| *rank).map(|(_, current)| current)
     }
+
+    /// The campaign that was last started or won.
+    fn latest(run: &DiagramSource<'_>) -> Option<Self> {
+        let latest = run.latest(&|step| {
+            campaign_term(&step.fired).is_some() || step.fired.is(&rules::WINS_ELECTION)
+        })?;
+        let own = run.steps.iter().copied().filter(|step| step.node == latest.node);
+        own.rev().find_map(Self::started_in)
+    }
 }
 
 pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
-    let (campaign, is_open) = match Campaign::current(run) {
-        Some(current) => current,
-        None => {
-            let latest = run.latest(&|step| {
-                campaign_term(&step.fired).is_some() || step.fired.is(&rules::WINS_ELECTION)
-            })?;
-            let mut own = run.steps.iter().rev().filter(|step| step.node == latest.node);
-            (own.find_map(|step| Campaign::started_in(step))?, false)
-        }
-    };
+    let (campaign, is_open) =
+        Campaign::current(run).or_else(|| Some((Campaign::latest(run)?, false)))?;
     let Campaign { candidate, term, is_pre_vote } = campaign;
     let start = run.latest(&|step| Campaign::started_in(step) == Some(campaign));
     // A scenario can start with a leader that no election has produced.
