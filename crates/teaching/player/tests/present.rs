@@ -5,8 +5,10 @@ use quorate_catalog::{PROTOCOLS, diagrams, examples};
 use quorate_core::diagrams::{DiagramRecord, Figure, Panel, Progress, Tense};
 use quorate_core::{AnyProtocol, Digest, NodeId};
 use quorate_diagram::{PanelPlaces, ProtocolDiagram, ProtocolDiagramOptions, Selection};
-use quorate_scenario::decode;
-use quorate_simulator::{FaultIntensity, Setup, Timeline, generate_trial};
+use quorate_lesson::RunSide;
+use quorate_player::{Command, Player, Session, Target};
+use quorate_scenario::{Scenario, decode};
+use quorate_simulator::{EventKind, FaultIntensity, Setup, Timeline, generate_trial};
 use quorate_test_tiers::{by_tier, seeds};
 
 /// Describes the current frame from the state and `record`.
@@ -56,6 +58,24 @@ fn stale_panels(timeline: &Timeline, selection: Selection) -> Vec<String> {
     problems
 }
 
+/// The headline, if it is a sentence about a node that has since changed its role or epoch.
+fn stale_headline(player: &Player) -> Option<String> {
+    let headline = player.headline(RunSide::First)?;
+    if player.outcome(RunSide::First).is_some() {
+        return None;
+    }
+    let session = player.session(RunSide::First);
+    let line = session.narration(false).pop()?;
+    let event = session.timeline().window().find(line.event)?;
+    // A fault keeps its sentence, and a round of gossip is about no single node.
+    let is_rule = event.rules.iter().any(|fired| fired.text == line.text);
+    if !is_rule || matches!(event.kind, EventKind::Action(_)) {
+        return None;
+    }
+    let now = session.world().processes().get(event.location?.index())?.node.summary();
+    (now != event.after?.summary).then(|| format!("the headline is “{headline}”"))
+}
+
 /// The default settings or, for an odd seed, those of an example, which enable further panels.
 fn setup(protocol: &'static dyn AnyProtocol, seed: u64) -> Setup {
     let default = Setup::new(protocol, seed);
@@ -77,6 +97,10 @@ fn the_state_chooses_the_subject_of_every_frame() {
         for seed in seeds(2, 16) {
             let trial = generate_trial(&setup(*protocol, seed), FaultIntensity::Heavy);
             let mut timeline = Timeline::new(&trial.setup, &trial.actions);
+            let scenario =
+                Scenario { actions: trial.actions.clone(), ..Scenario::new(trial.setup) };
+            let [mut sought, mut guided] =
+                [scenario.clone(), scenario].map(|it| Player::open(it, Session::open));
             while timeline.world().events() < EVENTS_MAX && timeline.step() {
                 let event = timeline.world().events();
                 if !event.is_multiple_of(stride) {
@@ -88,7 +112,10 @@ fn the_state_chooses_the_subject_of_every_frame() {
                     index if index < nodes => Selection::Node(NodeId::new(index as u16)),
                     _ => Selection::Nothing,
                 };
-                let problems = stale_panels(&timeline, selection);
+                let mut problems = stale_panels(&timeline, selection);
+                sought.send(RunSide::First, Command::Seek(Target::Time(timeline.clock())));
+                guided.advance_guided(1_700.0, &|| true);
+                problems.extend([&sought, &guided].into_iter().filter_map(stale_headline));
                 if !problems.is_empty() {
                     let id = protocol.meta().id;
                     let case = format!("{id}, seed {seed}, event {event}, {selection:?}");
