@@ -29,9 +29,9 @@ impl Raft {
 
     /// Becomes a follower. A candidate's election timer keeps running.
     pub(crate) fn become_follower(&mut self, cx: &mut Cx<'_, Self>) {
-        let previous_role = std::mem::take(&mut self.role);
-        if previous_role.is_leader() {
+        if let Role::Leader(leadership) = std::mem::take(&mut self.role) {
             cx.rule(&rules::STEPS_DOWN, [cx.me.into()]);
+            self.report_dropped_commands(&leadership, cx); // Extension.
             cx.cancel_timer(Timer::Heartbeat);
             reset_election_timer(cx);
         }

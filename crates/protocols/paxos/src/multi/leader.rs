@@ -69,8 +69,9 @@ impl MultiPaxos {
 
     /// Becomes a follower.
     pub(crate) fn step_down(&mut self, cx: &mut Cx<'_, Self>) {
-        if let Role::Leader(_) = std::mem::replace(&mut self.role, Role::Follower) {
+        if let Role::Leader(leadership) = std::mem::replace(&mut self.role, Role::Follower) {
             cx.rule(&rules::STEPS_DOWN, [cx.me.into()]);
+            self.report_unfinished_changes(&leadership, cx);
             cx.cancel_timer(Timer::Heartbeat);
             self.leader = None;
             self.reset_election_timer(cx);

@@ -46,6 +46,27 @@ fn quorum_shrinks_after_member_removal() {
     assert!(log(&final_run, A).ends_with("SET x 2!"));
 }
 
+#[test]
+fn membership_change_that_fails_is_reported() {
+    let reports = |settings: &str, actions: &str| -> Vec<&str> {
+        let script = format!(
+            "multi-paxos c0 d10 k1 Pelectionmin-5000 Pelectionmax-10000 {settings}\
+             ~10 fire A election~{actions}~900 end"
+        );
+        let (_, record) = play_and_record(&MULTI_PAXOS.scenario(&script));
+        let rules = record.events.iter().flat_map(|event| &event.rules).map(|it| it.rule.id);
+        rules
+            .filter(|id| ["ABANDONS_CHANGE", "DROPS_CHANGE", "KEEPS_MEMBER"].contains(id))
+            .collect()
+    };
+    // The window has room for the first change, and the second waits in the queue.
+    let deposed =
+        "100 cut A-BC~110 order A remove B~110 order A remove C~200 fire B election~400 heal";
+    assert_eq!(reports("n3 Pwindow-1", deposed), ["ABANDONS_CHANGE", "DROPS_CHANGE"]);
+    assert_eq!(reports("n1", "100 order A remove A"), ["KEEPS_MEMBER"]);
+    assert_eq!(reports("n3", "100 order A remove A"), [""; 0]);
+}
+
 /// These bugs cause two servers to execute different commands in the same slot.
 #[test]
 fn bugs_violate_slot_agreement() {

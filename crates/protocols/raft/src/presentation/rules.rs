@@ -148,4 +148,10 @@ quorate_core::rules! {
         "{node} ignores the command: the leadership transfer to {next} is already in progress";
     CANCELS_TRANSFER(node, next) from "etcd-io/raft, MsgTransferLeader" =
         "{node} cancels the leadership transfer to {next} and remains the leader";
+    DROPS_CHANGE(node) from "Quorate; cf. Thesis §4.2.1" is reversal =
+        "{node} is no longer the leader and drops the pending membership change: the command must \
+         be repeated";
+    DROPS_TRANSFER(node, next) from "Quorate; cf. Thesis §3.10" is reversal =
+        "{node} is no longer the leader and drops the leadership transfer: {next} had not caught \
+         up";
 }

@@ -112,6 +112,43 @@ fn removed_server_does_not_disrupt_cluster() {
     assert_eq!([A, B, C].map(|server| cluster.term(server)), [1; 3]);
 }
 
+/// A server that missed its removal has a high term, so its first response deposes the leader.
+#[test]
+fn deposed_leader_reports_the_change_that_it_drops() {
+    let add_again = |settings: &str, commands: &[&str]| {
+        let mut cluster = Cluster::new(&format!("n4 {settings}"));
+        cluster.play("fire A election; 100; crash D; order A remove D; 400; start D; 1000");
+        for command in commands {
+            let leader = cluster.leader().expect("there should be a leader");
+            cluster.play(&format!("order {leader} {command} D; 1500"));
+        }
+        (cluster.rule_count("DROPS_CHANGE"), cluster.configurations(B).pop().expect("a removal"))
+    };
+    assert_eq!(add_again("", &["add"]), (1, "ABC".to_owned()));
+    // The two workarounds on the reference page.
+    assert_eq!(add_again("", &["learner", "add"]), (0, "ABCD".to_owned()));
+    assert_eq!(add_again("Pprevote-1", &["add"]), (0, "ABCD".to_owned()));
+}
+
+#[test]
+fn deposed_leader_reports_only_the_commands_that_are_lost() {
+    let joint = "n4 Pspares-1 Pmembership-joint Pautoleave-0";
+    for (settings, steps, dropped) in [
+        ("n3", "order A remove C; 5", [0, 0]),
+        ("n4", "cut A-BCD; order A remove C; order A remove D; 5; heal", [1, 0]),
+        (joint, "order A add D; 200", [0, 0]),
+        (joint, "cut A-BC; order A add D; 100; order A leave; heal", [1, 0]),
+        ("n3", "order A transfer B; 100; order B transfer A; 100", [0, 0]),
+        ("n3", "crash C; X A S1; 50; order A transfer C", [0, 1]),
+    ] {
+        let mut cluster = Cluster::with_leader(settings);
+        cluster.play(steps).play("fire B election; 100");
+        assert!(cluster.rule_count("STEPS_DOWN") > 0, "{steps}");
+        let counts = ["DROPS_CHANGE", "DROPS_TRANSFER"].map(|rule| cluster.rule_count(rule));
+        assert_eq!(counts, dropped, "{steps}");
+    }
+}
+
 #[test]
 fn follower_under_repair_ignores_removed_server() {
     let mut cluster = Cluster::with_leader("n4 Pbackoff-naive");

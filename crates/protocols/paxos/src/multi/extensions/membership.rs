@@ -7,7 +7,7 @@ use quorate_core::{AdminCommand, Cx, DeliveredContent, Delivery, NodeId, NodeSet
 use crate::multi::message::Message;
 use crate::multi::presentation::rules;
 use crate::multi::settings::Settings;
-use crate::multi::state::{Decree, MultiPaxos, Proposal, Role};
+use crate::multi::state::{Decree, LeaderState, MultiPaxos, Proposal, Role};
 use crate::multi::{bugs, meta};
 
 impl MultiPaxos {
@@ -21,6 +21,23 @@ impl MultiPaxos {
             .requests
             .push_back(Decree::Member(node, command.kind == meta::ADD_MEMBER_COMMAND));
         self.propose(cx);
+    }
+
+    /// Reports the membership changes that a former leader had accepted, but not seen chosen.
+    pub(crate) fn report_unfinished_changes(
+        &self,
+        leadership: &LeaderState,
+        cx: &mut Cx<'_, Self>,
+    ) {
+        for slot in self.last_executed + 1..leadership.slot_in {
+            let decree = cx.durable().accepted.get(slot).map(|proposal| proposal.decree);
+            if matches!(decree, Some(Decree::Member(..))) && !self.decisions.contains(slot) {
+                cx.rule(&rules::ABANDONS_CHANGE, [cx.me.into(), slot.into()]);
+            }
+        }
+        if leadership.requests.iter().any(|decree| matches!(decree, Decree::Member(..))) {
+            cx.rule(&rules::DROPS_CHANGE, [cx.me.into()]);
+        }
     }
 
     /// True if `command` adds an existing member or removes a non-member, according to this
@@ -44,7 +61,11 @@ impl MultiPaxos {
         let first_slot = slot.saturating_add(Settings::of(cx).window);
         let nodes = cx.nodes;
         self.config.members.apply_change(node, is_addition, first_slot, nodes);
-        cx.rule(&rules::CHANGES_MEMBERS, [cx.me.into(), first_slot.into()]);
+        if !is_addition && self.config.members.is_member(node, first_slot) {
+            cx.rule(&rules::KEEPS_MEMBER, [cx.me.into(), node.into()]);
+        } else {
+            cx.rule(&rules::CHANGES_MEMBERS, [cx.me.into(), first_slot.into()]);
+        }
         let non_members = self.config.members.non_members(first_slot);
         let members =
             (0..nodes as u16).map(NodeId::new).collect::<NodeSet>().difference(non_members);

@@ -85,4 +85,12 @@ quorate_core::rules! {
         "{node} serves {operation} after a quorum confirms its leadership";
     DISTRUSTS_CLOCK(node, peer) from "Quorate; cf. Paxos Made Live §5.2" =
         "{node} stops relying on leases granted by {peer}, whose clock runs too fast";
+    DROPS_CHANGE(node) from "Quorate; cf. Paxos Made Simple §3" is reversal =
+        "{node} is no longer the leader and drops the pending membership change: the command must \
+         be repeated";
+    ABANDONS_CHANGE(node, slot) from "Paxos Made Simple §3" is reversal =
+        "{node} is no longer the leader: its membership change in slot {slot} is lost unless the \
+         next leader adopts it";
+    KEEPS_MEMBER(node, member) from "Quorate; cf. Paxos Made Simple §3" =
+        "{node} ignores the removal of {member}, which is the only member left";
 }
