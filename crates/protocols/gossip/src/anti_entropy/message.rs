@@ -119,6 +119,7 @@ impl quorate_core::Message for Message {
                 items_label(phrase!("Recent"), items),
                 vec![
                     items_field(items),
+                    timestamps_field(items),
                     Field::volatile(phrase!("Oldest timestamp"), Value::Duration(*since)),
                     Field::volatile(
                         phrase!("Checksum (last digits)"),
@@ -145,6 +146,7 @@ impl quorate_core::Message for Message {
                 items_label(phrase!("Entries"), items),
                 vec![
                     items_field(items),
+                    timestamps_field(items),
                     leaves_field(leaves),
                     Field::volatile(phrase!("Reply requested"), Value::Flag(*wants_reply)),
                 ],
@@ -192,6 +194,12 @@ fn timestamp(item: &Item) -> Field {
 fn items_field(items: &[Item]) -> Field {
     let items = items.iter().map(|item| Value::Operation(item.operation())).collect();
     Field::volatile(phrase!("Items"), Value::List(items))
+}
+
+/// The receiver keeps an item only if its timestamp is newer.
+fn timestamps_field(items: &[Item]) -> Field {
+    let times = items.iter().map(|item| Value::Duration(item.timestamp.time)).collect();
+    Field::volatile(phrase!("Timestamp"), Value::List(times))
 }
 
 fn leaves_field(leaves: &[u8]) -> Field {

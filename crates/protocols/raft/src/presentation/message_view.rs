@@ -126,12 +126,17 @@ fn append_view(request: &AppendRequest) -> MessageView {
     let AppendRequest { term, prev_log_index, prev_log_term, ref entries, leader_commit } =
         *request;
     let contents = Value::List(entries.iter().map(view::format_payload).collect());
-    let fields = [
+    let mut fields = vec![
         number_field(phrase!("prevLogIndex"), prev_log_index),
         number_field(phrase!("prevLogTerm"), prev_log_term),
         Field::volatile(phrase!("entries"), contents),
-        number_field(phrase!("leaderCommit"), leader_commit),
     ];
+    // A follower detects a conflict by these terms (Figure 2, AppendEntries 3).
+    if !entries.is_empty() {
+        let terms = entries.iter().map(|entry| Value::Epoch(entry.term)).collect();
+        fields.push(Field::volatile(phrase!("entry terms"), Value::List(terms)));
+    }
+    fields.push(number_field(phrase!("leaderCommit"), leader_commit));
     view_with_term(append_label(prev_log_index, entries.len() as u64), term, &fields)
 }
 

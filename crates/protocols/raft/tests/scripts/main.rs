@@ -11,12 +11,12 @@ mod progress;
 mod reads;
 mod transfers;
 
-use quorate_core::{NodeId, entry};
+use quorate_core::{NodeId, Value, entry};
 use quorate_protocol_harness::{
     ProtocolHarness, Settings, play, play_and_record, random_scenario, view,
 };
 use quorate_raft::Raft;
-use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
+use quorate_simulator::{FaultIntensity, Packet, PropertyStatus, Run};
 use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::conformance! {
@@ -46,6 +46,19 @@ fn figure_7_makes_all_logs_equal() {
         let terms = terms(&run, NodeId::new(index));
         assert_eq!(terms, [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], "{index}");
     }
+}
+
+#[test]
+fn append_entries_shows_the_terms_of_its_entries() {
+    let script = "raft n3 c0 d10 k1~0 init A 1-2-3~0 init C 1-1~10 fire A election~120 end";
+    let (_, record) = play_and_record(&RAFT.scenario(script));
+    let sent = record.events.iter().flat_map(|event| &event.sent);
+    let mut fields = sent.flat_map(|sent| match &sent.packet {
+        Packet::Message(message) => message.view().fields,
+        _ => Vec::new(),
+    });
+    let terms = Value::List([2, 3, 4].map(Value::Epoch).to_vec());
+    assert!(fields.any(|field| field.value == terms));
 }
 
 /// The settings that the randomized tests vary.

@@ -480,7 +480,7 @@ pub(crate) fn message(message: &Message) -> MessageView {
             let snapshot =
                 snapshot.map(|last| Field::volatile(phrase!("snapshot zxid"), last.into()));
             let sent = transactions(&sent.transactions);
-            (label, snapshot.into_iter().chain([sent]).collect())
+            (label, snapshot.into_iter().chain(sent).collect())
         }
         Message::NewLeader { epoch: new_epoch } => {
             (text!("NEWLEADER epoch {epoch}", epoch = *new_epoch), epoch(*new_epoch))
@@ -493,12 +493,12 @@ pub(crate) fn message(message: &Message) -> MessageView {
             vec![Field::volatile(phrase!("lastCommitted"), (*committed).into())],
         ),
         Message::Proposal(transaction) => {
-            (text!("PROPOSAL {zxid}", zxid = transaction.zxid), vec![transactions(&[*transaction])])
+            (text!("PROPOSAL {zxid}", zxid = transaction.zxid), transactions(&[*transaction]))
         }
         Message::Ack { zxid } => (text!("ACK {zxid}", zxid = *zxid), zxid_fields(*zxid)),
         Message::Commit { zxid } => (text!("COMMIT {zxid}", zxid = *zxid), zxid_fields(*zxid)),
         Message::Inform(transaction) => {
-            (text!("INFORM {zxid}", zxid = transaction.zxid), vec![transactions(&[*transaction])])
+            (text!("INFORM {zxid}", zxid = transaction.zxid), transactions(&[*transaction]))
         }
         Message::Request(Command { id, operation }) => (
             text!("REQUEST {operation}", operation = *operation),
@@ -540,10 +540,14 @@ fn zxid_fields(zxid: Zxid) -> Vec<Field> {
     vec![Field::volatile(phrase!("zxid"), zxid.into())]
 }
 
-fn transactions(transactions: &[Transaction]) -> Field {
+fn transactions(transactions: &[Transaction]) -> Vec<Field> {
     let shown = transactions.iter().take(ENTRIES_SHOWN_MAX);
-    let values = shown.map(|transaction| Value::Operation(transaction.command.operation));
-    Field::volatile(phrase!("transactions"), Value::List(values.collect()))
+    let values = shown.clone().map(|transaction| Value::Operation(transaction.command.operation));
+    let zxids = shown.map(|transaction| transaction.zxid.into());
+    vec![
+        Field::volatile(phrase!("transactions"), Value::List(values.collect())),
+        Field::volatile(phrase!("zxid"), Value::List(zxids.collect())),
+    ]
 }
 
 fn client(client: NodeId) -> Field {
