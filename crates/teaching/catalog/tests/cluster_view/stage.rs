@@ -215,6 +215,22 @@ fn free_play_has_nothing_covered_missing_or_jumping() {
     assert_only_listed(&large, Path::new("tests/golden/free-play-defects.txt"));
 }
 
+#[test]
+fn a_small_node_keeps_its_term() {
+    for (protocol, word) in [("raft", "term "), ("multi-paxos", "ballot "), ("zab", "epoch ")] {
+        let run = timeline(&format!("{protocol} n5 c1 x1 w0~900 X L S5"), 1_500);
+        // The cluster views of an embed, a phone and a laptop.
+        for size in [Size::new(398.0, 262.0), Size::new(374.0, 310.0), Size::new(640.0, 440.0)] {
+            let options = ClusterOptions { size, shows_facts: true, ..Default::default() };
+            let shape = ClusterPicture::new(&run, &options, &Highlights::default(), true).shape;
+            for node in find_by_class(&shape, "node") {
+                let count = texts(node).iter().filter(|it| it.starts_with(word)).count();
+                assert_eq!(count, 1, "{protocol} at {size:?}: {:?}", texts(node));
+            }
+        }
+    }
+}
+
 /// The highlights that have no element, and the highlighted messages that have no label.
 fn missing(picture: &ClusterPicture, highlights: &Highlights) -> Vec<String> {
     let prefix = if highlights.is_second { "second/cluster/" } else { "cluster/" };

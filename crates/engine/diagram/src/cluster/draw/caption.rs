@@ -48,6 +48,8 @@ pub(super) enum Detail {
     Badge,
     /// The quorum that a node is collecting in free play.
     Tally,
+    /// The term, ballot or epoch in free play, if it does not fit inside the node.
+    Epoch,
 }
 
 impl Detail {
@@ -241,6 +243,9 @@ fn fact_rows(role: Label, node: &NodeVisual, diagram: &ClusterDiagram, width: f6
         _ => Some((Detail::Role, role)),
     };
     let mut rows = Vec::from_iter(role);
+    if let Some(epoch) = displaced_epoch(node, diagram) {
+        rows.push((Detail::Epoch, Label::wrapped("remark", Font::LABEL, epoch, width)));
+    }
     let final_meters = diagram.final_meters(node);
     match final_meters {
         // The fact already describes the next step, and would mislabel the tally.
@@ -256,6 +261,18 @@ fn fact_rows(role: Label, node: &NodeVisual, diagram: &ClusterDiagram, width: f6
         rows.push((detail, tally(meter, node, diagram, width)));
     }
     rows
+}
+
+/// The node's term, ballot or epoch, unless the node itself or another row shows it.
+fn displaced_epoch<'a>(node: &'a NodeVisual, diagram: &ClusterDiagram) -> Option<&'a str> {
+    let fact = node.fact.as_ref()?;
+    let is_in_attempt = !diagram.tallies(node).is_empty() && fact.attempt.contains(&node.headline);
+    let is_shown = headline_font(node, &diagram.layout).is_some()
+        || fact.chip.text == node.headline
+        || is_in_attempt;
+    // Without elections, the status label is not an epoch, and only repeats the fact.
+    let is_epoch = node.has_epochs && diagram.meta.roles.iter().any(|role| role.is_elected);
+    (is_epoch && node.has_headline() && !is_shown).then_some(&*node.headline)
 }
 
 /// A client's name, and its pending operation or else its latest response.
