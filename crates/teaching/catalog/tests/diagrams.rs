@@ -118,11 +118,53 @@ fn a_phone_keeps_a_highlighted_column_and_mentions_the_omitted_ones() {
     let options = staged(&["logs"], 390.0);
     let unmarked = picture(&timeline, options);
     assert_eq!(bounds(&unmarked, "logs/A/1"), None);
-    assert!(unmarked.description.iter().any(|it| it.contains("columns are not shown")));
+    assert!(unmarked.description.iter().any(|it| it.contains("columns not shown")));
     let options = LessonPictureOptions { highlights: &[highlight("logs/*/1")], ..options };
     let marked = picture(&timeline, options);
     assert!(bounds(&marked, "logs/A/1").is_some());
     assert_eq!(find_all(&marked.shape, "mark").len(), 1, "adjacent cells share an outline");
+}
+
+#[test]
+fn a_table_counts_the_columns_and_ballots_that_it_omits() {
+    let timeline = play("raft n3 c1 x1 w100~4000 end");
+    let options = staged(&["logs"], 390.0);
+    let lesson = picture(&timeline, options);
+    let table = ProtocolDiagram::main_table(diagrams("raft"), &timeline, &options);
+    for (elements, lines) in
+        [(lesson.elements, lesson.description), (table.elements, table.description)]
+    {
+        let indices = elements.iter().filter_map(|it| it.id.strip_prefix("logs/A/")?.parse().ok());
+        let first: usize = indices.min().expect("an entry");
+        assert!(
+            first > 12 && lines.contains(&format!("{} columns not shown", first - 1)),
+            "{lines:?}"
+        );
+    }
+    let texts = find_all(&table.shape, "fig-text tone-neutral");
+    assert!(texts.iter().any(|it| it.content().ends_with(" earlier")));
+    let retries = "~200 fire A retry~300 fire A retry~400 fire A retry~500 fire A retry";
+    let setup = "basic-paxos n3 c1 w0 Pretrymin-5000 Pretrymax-5000~0 crash BC";
+    assert_describes(&format!("{setup}~100 X A S1{retries}~600 end"), &["2 rows not shown"]);
+}
+
+#[test]
+fn raft_marks_the_progress_of_each_follower_in_free_play() {
+    let timeline = play("raft n3 c1 w0 d10 k1~10 fire A election~200 cut C-AB~200 X A S1~260 end");
+    let options = LessonPictureOptions { size: Size::new(464.0, 252.0), ..Default::default() };
+    let table = ProtocolDiagram::main_table(diagrams("raft"), &timeline, &options);
+    let area = |id: &str| table.elements.iter().find(|it| it.id == id).map(|it| it.area);
+    // C's nextIndex has advanced because the leader pipelines its requests.
+    for (id, index) in [("B/match", 2), ("B/next", 2), ("C/match", 1), ("C/next", 2)] {
+        let at = area(&format!("logs/{id}")).expect(id).center().x;
+        let [left, right] = [index, index + 1].map(|it| area(&format!("logs/A/{it}")));
+        assert!(left.expect(id).right < at && right.is_none_or(|it| at < it.left), "{id}");
+    }
+    assert_eq!(area("logs/A/match"), None);
+    let options = staged(&["logs"], 1280.0);
+    assert_eq!(bounds(&picture(&timeline, options), "logs/B/next"), None);
+    let options = LessonPictureOptions { highlights: &[highlight("logs/B/next")], ..options };
+    assert!(bounds(&picture(&timeline, options), "logs/B/next").is_some());
 }
 
 #[test]

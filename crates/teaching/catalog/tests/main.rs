@@ -9,6 +9,7 @@ mod consensus_diagrams;
 mod counterexamples;
 mod course;
 mod diagrams;
+mod evidence;
 mod exercises;
 mod figure_kinds;
 mod gossip_diagrams;

@@ -240,7 +240,7 @@ fn a_crowded_table_names_each_node_and_defines_each_symbol_once() {
     for node in find_all(&diagram.shape, "fig-node") {
         assert!(node.children().iter().any(|it| it.tag() == "text"), "a disc has no letter");
     }
-    assert_eq!(diagram.description.concat().matches("× = ").count(), 1);
+    assert_eq!(diagram.description.concat().matches("×: ").count(), 1);
 }
 
 #[test]

@@ -14,8 +14,8 @@ const FAMILIES: [&[&str]; 5] = [
     &["totem"],
 ];
 /// The size of a lesson's picture in a window of 390×844. A browser test checks it.
-const PHONE: Size = Size::new(390.0, 522.0);
-const TAB_BAR_HEIGHT: f64 = 52.0;
+pub(crate) const PHONE: Size = Size::new(390.0, 522.0);
+pub(crate) const TAB_BAR_HEIGHT: f64 = 52.0;
 /// At this width, the picture has room for all panels of a step.
 const LAPTOP: Size = Size::new(1280.0, 539.0);
 

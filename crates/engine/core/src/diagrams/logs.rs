@@ -138,8 +138,7 @@ pub fn log_panel(
     let deleted: Vec<_> = run.nodes().map(|node| logs.deleted(node)).collect();
     let mut positions: SortedSet<_> = deleted.iter().flatten().map(|it| it.position).collect();
     for log in logs.rows.iter().flatten() {
-        let latest_first = log.cells.iter().rev().map(|cell| cell.position).chain(log.base);
-        positions.extend(latest_first.take(LogTail::LENGTH));
+        positions.extend(log.base.into_iter().chain(log.cells.iter().map(|cell| cell.position)));
     }
     // Numbered positions have no gaps, even if every log has compacted some of them.
     let last = positions.iter().next_back().copied();
@@ -161,6 +160,14 @@ pub fn log_panel(
             .former(former.map(|it| logs.name(it)).unwrap_or_default())
     });
     matrix.is_sequence = true;
+    if let Some(Position::Number(first)) = positions.first() {
+        matrix.omitted_columns = first.saturating_sub(1) as usize;
+        matrix.is_fully_counted = true;
+    } else {
+        // Other positions do not tell how many entries a snapshot has replaced.
+        matrix.omitted_columns = skipped;
+        matrix.is_fully_counted = logs.rows.iter().flatten().all(|log| log.base.is_none());
+    }
     for (row, view) in matrix.rows.iter_mut().zip(&views).filter(|(_, view)| view.epoch > 0) {
         row.header.note = format!("{} {}", words.epoch, view.epoch);
     }

@@ -27,6 +27,36 @@ pub struct Matrix {
     pub column_sets: Vec<ColumnSet>,
     /// The ID of the column that a vertical line follows, and the line's label.
     pub divider: Option<(String, String)>,
+    /// The number of rows that the protocol left out. The drawing adds those that do not fit.
+    pub omitted_rows: usize,
+    /// The number of columns that the protocol left out before the first.
+    pub omitted_columns: usize,
+    /// True if a sequence has no earlier columns besides [`Self::omitted_columns`].
+    pub is_fully_counted: bool,
+    /// The meaning of the rows' cursors. It keeps its place while there are none.
+    pub cursor_legend: Vec<(CursorShape, &'static str)>,
+}
+
+/// A position between two cells of a row, such as the end of what a follower has acknowledged.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cursor {
+    /// The ID within the row. A lesson shows cursors only if it highlights one.
+    pub id: &'static str,
+    /// The symbol.
+    pub shape: CursorShape,
+    /// The number of columns to its left.
+    pub boundary: usize,
+    /// The text alternative.
+    pub description: String,
+}
+
+/// The symbol of a [`Cursor`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CursorShape {
+    /// It ends the cells to its left.
+    Dot,
+    /// It points at the cell to its right.
+    Arrow,
 }
 
 /// A labeled set of cells in one column, such as the majority that stores an entry.
@@ -88,6 +118,8 @@ pub struct Row {
     pub set: Vec<String>,
     /// The label of the set.
     pub set_name: String,
+    /// The marked positions between the tiles.
+    pub cursors: Vec<Cursor>,
 }
 
 impl Row {
@@ -95,6 +127,13 @@ impl Row {
     #[must_use]
     pub fn new(header: Header, tiles: impl IntoIterator<Item = Tile>) -> Self {
         let tiles = tiles.into_iter().collect();
-        Self { header, tiles, caption: None, set: Vec::new(), set_name: String::new() }
+        Self {
+            header,
+            tiles,
+            caption: None,
+            set: Vec::new(),
+            set_name: String::new(),
+            cursors: Vec::new(),
+        }
     }
 }

@@ -28,7 +28,7 @@ pub use figure::{
 };
 pub use lanes::{Cut, Lane, LaneEvent, Lanes};
 pub use logs::{LogTail, LogWords, LoggedEntry, log_panel};
-pub use matrix::{ColumnSet, Header, LabelMessage, Matrix, Row};
+pub use matrix::{ColumnSet, Cursor, CursorShape, Header, LabelMessage, Matrix, Row};
 pub use node_views::node_state;
 pub use position_ring::{PositionRing, RingKey, RingLink, RingMember};
 pub use record::{CutLinks, DiagramRecord, Fate, Note, RoleChange, Step, Transit};

@@ -11,6 +11,8 @@ use crate::{Area, Outline, Point, Selection, Shape, Size, class};
 
 const CROWN: &str = "M-4.5 3L-5.5-2.5L-2.5 0L0-4L2.5 0L5.5-2.5L4.5 3Z";
 const EXCLAMATION_MARK: &str = "M-1-4H1V1H-1ZM-1 2H1V4H-1Z";
+/// A narrower tile has less padding, so that two characters still fit.
+const NARROW_TILE: f64 = 22.0;
 
 /// The classes of a box.
 pub(super) fn box_class(look: Look) -> String {
@@ -74,7 +76,7 @@ impl Canvas<'_> {
             if tile.is_conflicting && !canvas.run.record.violators.is_empty() {
                 canvas.rect("fig-violation", bounds.expanded(1.0), 8.0);
             }
-            let mut inner = narrowed(bounds, 2.0);
+            let mut inner = narrowed(bounds, if bounds.width() < NARROW_TILE { 1.0 } else { 2.0 });
             if let Some(remaining) = tile.remaining {
                 let height = if bounds.height() >= 46.0 { 4.5 } else { 2.5 };
                 inner.bottom -= 2.0 * height;

@@ -108,6 +108,10 @@ impl ProtocolDiagram {
                     && wanted.is_none()
                 {
                     hold_still(matrix, size.width, sheet.violation.is_some());
+                    // The rows have no height to spare, so this legend takes the note's place.
+                    if !matrix.cursor_legend.is_empty() {
+                        panel.note.clear();
+                    }
                 }
                 let scene = Scene { run, options, has_traffic: false, shows_tense: true };
                 sheet.add(scene, panel, Area::at(Point::default(), size), size.height);
@@ -145,10 +149,15 @@ fn hold_still(matrix: &mut Matrix, width: f64, has_violation: bool) {
     let count = (((width - HEADER_WIDTH) / ENTRY_WIDTH) as usize).clamp(2, ENTRIES_MAX);
     let earlier = matrix.columns.len().saturating_sub(count);
     matrix.columns.drain(..earlier);
+    matrix.omitted_columns += earlier;
     let free = matrix.columns.len()..count;
     matrix.columns.extend(free.map(|it| Header::new(format!("free-{it}"), String::new())));
     for row in &mut matrix.rows {
         row.tiles.drain(..earlier.min(row.tiles.len()));
         row.tiles.resize(count, Tile::new(Look::Empty, ""));
+        row.cursors.retain(|cursor| cursor.boundary >= earlier);
+        for cursor in &mut row.cursors {
+            cursor.boundary -= earlier;
+        }
     }
 }

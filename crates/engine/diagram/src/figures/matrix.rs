@@ -6,6 +6,7 @@ use quorate_core::{Tone, tr};
 use super::canvas::{Canvas, area, plain};
 use super::divider::{DIVIDER_HEIGHT, subject};
 use super::elements::{full_text, narrowed, tone_of};
+use super::matrix_cursors;
 use super::matrix_fit::{self, HEADING, Line, is_slim};
 use super::tracks::{self, Rows, Tracks};
 use crate::graphics::marks::enclosing;
@@ -41,6 +42,7 @@ struct Grid {
     omits_captions: bool,
     radius: f64,
     columns: Vec<Line>,
+    /// The number of columns that the protocol or the layout left out.
     omitted_columns: usize,
     /// True if some tile needs two lines, however short the space is.
     is_stacked: bool,
@@ -86,7 +88,7 @@ impl Grid {
         let shift = if matrix.is_sequence { 0.0 } else { unused.max(0.0) / 2.0 };
         edges.iter_mut().for_each(|edge| *edge += shift);
         let gutter = gutter + shift;
-        let omitted_columns = visible.omitted;
+        let omitted_columns = matrix.omitted_columns + visible.omitted;
         let omits_captions =
             canvas.bottom.is_some() && rows.iter().any(|it| shows_set_name(canvas, it));
         Self {
@@ -161,16 +163,22 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     let visible = matrix_fit::rows(canvas, matrix);
     let rows: Vec<_> = visible.lines.iter().map(|(index, _)| &matrix.rows[*index]).collect();
     let grid = Grid::new(canvas, matrix, &visible.lines, &rows);
+    let shows_cursors = matrix_cursors::are_shown(canvas, matrix);
+    if shows_cursors {
+        matrix_cursors::draw_legend(canvas, matrix);
+    }
     draw_groups(canvas, &grid);
     let top = canvas.y;
-    draw_column_headers(canvas, &grid, matrix);
+    let earlier = count_of_earlier_columns(canvas, &grid, matrix);
+    draw_column_headers(canvas, &grid, matrix, earlier.as_ref().unwrap_or(&matrix.corner));
+    let omissions = omissions(canvas, &grid, matrix, visible.omitted, earlier.is_some());
     let label_y = canvas.y + 7.0;
     let has_sets = matrix.column_sets.iter().any(|it| grid.position(&it.column).is_some());
     canvas.y += if has_sets { LINE + 2.0 } else { 0.0 };
     let divider = matrix.divider.as_ref().and_then(|it| Some((grid.position(&it.0)?, &it.1)));
     let remarks = |canvas: &mut Canvas<'_>, band| {
         canvas.y += if divider.is_some_and(|it| !it.1.is_empty()) { LINE } else { 0.0 };
-        draw_remarks(canvas, &grid, &rows, band, visible.omitted);
+        draw_remarks(canvas, &grid, &rows, band, &omissions);
     };
     let reserved = canvas.height_of(&|it| remarks(it, Area::default()));
     let bands = place_rows(canvas, &grid, &rows, reserved);
@@ -179,6 +187,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     }
     for (((_, header), row), band) in visible.lines.iter().zip(&rows).zip(&bands) {
         draw_row(canvas, &grid, header, row, *band);
+        if shows_cursors {
+            matrix_cursors::draw(canvas, row, *band, &grid.columns, &grid.edges);
+        }
     }
     let body =
         Area { top, bottom: bands.last().map_or(canvas.y, |it| it.bottom), ..Area::default() };
@@ -310,9 +321,13 @@ fn draw_groups(canvas: &mut Canvas<'_>, grid: &Grid) {
         let text = canvas.text(
             Pen::LABEL.toned(tone),
             Point::new(left.midpoint(right), y),
-            right - left - 4.0,
+            right - left + 4.0,
             name,
         );
+        // The name matters more than its bracket.
+        if text.width() > right - left - 4.0 {
+            continue;
+        }
         for (end, inner) in
             [(left, left.max(text.left - 5.0)), (right, right.min(text.right + 5.0))]
         {
@@ -334,12 +349,12 @@ fn full_name(header: &Header) -> String {
     format!("{} {}", name(header), header.note).trim().to_owned()
 }
 
-fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix) {
+fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix, corner: &str) {
     let width = |column: usize| grid.edges[column + 1] - grid.edges[column] - 4.0;
     let headers = || grid.columns.iter().map(|it| &it.1).enumerate();
     let is_blank = |(_, it): (usize, &Header)| full_name(it).is_empty();
     // The headings of the tracks and the captions share the line.
-    let is_shared = grid.tracks.width + grid.caption_width > 0.0 || !matrix.corner.is_empty();
+    let is_shared = grid.tracks.width + grid.caption_width > 0.0 || !corner.is_empty();
     if !is_shared && !grid.columns.is_empty() && headers().all(is_blank) {
         return;
     }
@@ -357,8 +372,8 @@ fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix) {
         LINE
     };
     let band = area(grid.gutter, canvas.y, grid.edges[0] - grid.gutter - 2.0, height);
-    if canvas.measure(Pen::NOTE, &matrix.corner) <= band.width() {
-        canvas.block(Pen::NOTE.start(), band, &matrix.corner, "");
+    if canvas.measure(Pen::NOTE, corner) <= band.width() {
+        canvas.block(Pen::NOTE.start(), band, corner, "");
     }
     if grid.caption_width > 0.0 {
         let bounds = area(grid.right() + 10.0, band.top, grid.caption_width - 10.0, height);
@@ -520,22 +535,69 @@ pub(super) fn draw_set(
     outlines
 }
 
+/// A short count for the corner, if a sequence omits only its start and the corner has room. Unlike
+/// a remark, it does not move the rows when a log outgrows the table.
+fn count_of_earlier_columns(canvas: &Canvas<'_>, grid: &Grid, matrix: &Matrix) -> Option<String> {
+    let (first, _) = grid.columns.first()?;
+    let omits_only_start = first + grid.columns.len() == matrix.columns.len();
+    if !matrix.is_sequence || grid.omitted_columns == 0 || !omits_only_start {
+        return None;
+    }
+    let amount =
+        format!("{}{}", grid.omitted_columns, if matrix.is_fully_counted { "" } else { "+" });
+    let text = tr!(canvas.run, "{amount} earlier");
+    let room = grid.edges[0] - grid.gutter - 2.0;
+    (matrix.corner.is_empty() && canvas.measure(Pen::NOTE, &text) <= room).then_some(text)
+}
+
+/// Counts the rows and columns that are not shown, apart from those that the corner counts.
+fn omissions(
+    canvas: &mut Canvas<'_>,
+    grid: &Grid,
+    matrix: &Matrix,
+    unfitted_rows: usize,
+    is_in_corner: bool,
+) -> Vec<String> {
+    let mut remarks = Vec::new();
+    if let count @ 1.. = matrix.omitted_rows + unfitted_rows {
+        remarks.push(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
+    }
+    if let count @ 1.. = grid.omitted_columns {
+        let text = if matrix.is_sequence && !matrix.is_fully_counted {
+            tr!(
+                canvas.run,
+                "At least {count} column not shown" | "At least {count} columns not shown"
+            )
+        } else {
+            tr!(canvas.run, "{count} column not shown" | "{count} columns not shown")
+        };
+        if is_in_corner {
+            canvas.description.push(text);
+        } else {
+            remarks.push(text);
+        }
+    }
+    remarks
+}
+
 /// Explains the symbols, and says what was omitted.
 fn draw_remarks(
     canvas: &mut Canvas<'_>,
     grid: &Grid,
     rows: &[&Row],
     band: Area,
-    omitted_rows: usize,
+    omissions: &[String],
 ) {
     const SYMBOLS_MAX: usize = 8;
     let mut meanings: Vec<(&str, &str)> = Vec::new();
-    for (column, (index, _)) in grid.columns.iter().enumerate() {
+    for (column, (index, header)) in grid.columns.iter().enumerate() {
         let bounds = grid.cell(column, band);
         let tiles = rows.iter().map(|row| &row.tiles[*index]);
         for tile in tiles.filter(|it| it.look != Look::Bare && canvas.uses_symbol(it, bounds)) {
             let meaning = (&*tile.symbol, &*tile.text);
-            if meanings.len() < SYMBOLS_MAX && !meanings.contains(&meaning) {
+            // Below the heading "a", the symbol 1 needs no explanation if it stands for "a = 1".
+            let is_obvious = tile.text == format!("{} = {}", header.text, tile.symbol);
+            if !is_obvious && meanings.len() < SYMBOLS_MAX && !meanings.contains(&meaning) {
                 let namesake = meanings.iter().rposition(|it| it.0 == meaning.0);
                 meanings.insert(namesake.map_or(meanings.len(), |it| it + 1), meaning);
             }
@@ -543,16 +605,9 @@ fn draw_remarks(
     }
     let entries = meanings.chunk_by(|one, other| one.0 == other.0).map(|group| {
         let texts: Vec<_> = group.iter().map(|it| it.1).collect();
-        plain(&format!("{} = {}", group[0].0, texts.join(" / ")))
+        plain(&format!("{}: {}", group[0].0, texts.join(" / ")))
     });
-    let mut entries: Vec<_> = entries.collect();
-    if let count @ 1.. = omitted_rows {
-        entries.push(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
-    }
-    // A log supplies only its latest entries, so a count would be too low.
-    if grid.omitted_columns > 0 {
-        entries.push(tr!(canvas.run, "Some columns are not shown").to_owned());
-    }
+    let entries: Vec<_> = entries.chain(omissions.iter().cloned()).collect();
     if !entries.is_empty() {
         canvas.remark(entries.join(" · "));
     }

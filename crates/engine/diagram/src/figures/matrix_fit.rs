@@ -18,6 +18,8 @@ const ROWS_MAX: usize = 12;
 const SYMBOL_COLUMN_WIDTH: f64 = 26.0;
 /// In a narrower column, a node's disc has no room for its letter.
 const LETTER_COLUMN_WIDTH: f64 = 22.0;
+/// The part of a wide column that its margins and the padding of its tiles take.
+const CELL_PADDING_MAX: f64 = 14.0;
 pub(super) const HEADING: Pen = Pen::bold(13.0);
 
 /// A visible row or column: its index in the matrix, and its header.
@@ -74,10 +76,12 @@ pub(super) fn demand(canvas: &Canvas<'_>, matrix: &Matrix) -> f64 {
 pub(super) fn rows(canvas: &Canvas<'_>, matrix: &Matrix) -> Visible {
     let headers: Vec<_> = matrix.rows.iter().map(|row| &row.header).collect();
     let tiles = |index: usize| matrix.rows[index].tiles.iter().map(content);
+    let cursors = |index: usize| matrix.rows[index].cursors.iter().map(|it| it.boundary);
     let mut groups = merge(canvas, &headers, &|one, other| {
         headers[one].note == headers[other].note
             && matrix.rows[one].caption == matrix.rows[other].caption
             && tiles(one).eq(tiles(other))
+            && cursors(one).eq(cursors(other))
     });
     let is_kept = |index: usize| canvas.is_named(0, &headers[index].id);
     prioritize(canvas, &headers, &mut groups, &is_kept);
@@ -104,6 +108,17 @@ pub(super) fn stacks_former(matrix: &Matrix, tile: &Tile) -> bool {
         && matrix.columns.len() > COMFORTABLE_COLUMNS
 }
 
+/// True if a highlight includes a cell, on its own or as part of its row or column.
+fn is_cited(canvas: &Canvas<'_>, row: &Row, column: &Header) -> bool {
+    if canvas.scene.options.highlights.is_empty() {
+        return false;
+    }
+    let (row, column) = (&row.header.id, &column.id);
+    canvas.is_marked(row)
+        || canvas.is_marked(&format!("{row}/{column}"))
+        || canvas.is_marked(&format!("column/{column}"))
+}
+
 /// The smallest useful width of a column, and the width that shows everything.
 fn widths(
     canvas: &Canvas<'_>,
@@ -117,7 +132,13 @@ fn widths(
     let mut full = canvas.measure_block(HEADING, &header.text, &header.note) + 8.0;
     let is_named = canvas.is_named(1, &header.id) && matrix.columns.len() <= 6;
     let mut former: f64 = 0.0;
-    for tile in rows.iter().map(|row| &row.tiles[index]).filter(|tile| !tile.spans) {
+    let mut cited: f64 = 0.0;
+    for row in rows.iter().filter(|row| !row.tiles[index].spans) {
+        let tile = &row.tiles[index];
+        if is_cited(canvas, row, header) {
+            let text = if tile.symbol.is_empty() { &tile.text } else { &tile.symbol };
+            cited = cited.max(canvas.measure(Pen::NOTE, text) + CELL_PADDING_MAX);
+        }
         min = min.max(match (matrix.is_sequence, tile.symbol.as_str()) {
             _ if is_named => small(&tile.text).max(small(&tile.note)).min(canvas.width / 4.0),
             (true, _) => small(&tile.text).max(small(&tile.note).min(80.0)),
@@ -132,8 +153,9 @@ fn widths(
             former = former.max(small(&tile.former) + 12.0);
         }
     }
-    // One long text is cut off rather than allowed to displace the other columns.
-    let min = min.clamp(SYMBOL_COLUMN_WIDTH, 110.0) + former.min(70.0);
+    // Only a text that the lesson cites may displace the other columns. Any other is cut off.
+    let min = min.clamp(SYMBOL_COLUMN_WIDTH, 110.0).max(cited.min(canvas.width / 2.0));
+    let min = min + former.min(70.0);
     (min, (full + former).min(280.0).max(min))
 }
 
@@ -153,9 +175,19 @@ pub(super) fn columns(
         (0..headers.len()).find(|it| rows.iter().any(|row| row.tiles[*it].is_conflicting));
     let conflict = conflict.filter(|_| !canvas.run.record.violators.is_empty());
     let divided = matrix.divider.as_ref().filter(|_| canvas.is_marked("divider")).map(|it| &it.0);
+    let is_marked = |column: &Header| {
+        canvas.is_named(1, &column.id) || rows.iter().any(|row| is_cited(canvas, row, column))
+    };
+    let mut marked: Vec<_> = matrix.columns.iter().map(is_marked).collect();
+    // A gap between two marked entries of a log would make them look adjacent.
+    if matrix.is_sequence
+        && let Some(first) = marked.iter().position(|it| *it)
+        && let Some(last) = marked.iter().rposition(|it| *it)
+    {
+        marked[first..last].fill(true);
+    }
     let is_kept = |index: usize| {
-        let id = &headers[index].id;
-        conflict == Some(index) || divided == Some(id) || canvas.is_named(1, id)
+        marked[index] || conflict == Some(index) || divided == Some(&headers[index].id)
     };
     if matrix.is_sequence {
         let anchor = (0..headers.len()).rfind(|it| is_kept(*it)).unwrap_or(headers.len());

@@ -21,6 +21,7 @@ mod lesson_layout;
 mod lesson_picture;
 mod main_table;
 mod matrix;
+mod matrix_cursors;
 mod matrix_fit;
 mod panel;
 mod phases;

@@ -11,7 +11,8 @@ use quorate_core::{Command, NodeId, RequestId, SortedMap, Status, Tone, tr};
 
 use crate::basic::message::short_label;
 
-const BALLOTS_MAX: usize = 3;
+/// The number of latest ballots that the table always shows.
+const LATEST_BALLOTS: usize = 3;
 
 /// The meaning of a message within its ballot.
 pub(crate) enum Act {
@@ -297,7 +298,8 @@ fn state_rows(
     ]
 }
 
-/// Shows the latest ballots, and the first recorded ballot that chose each value.
+/// Shows the latest ballots and, for each value, the first recorded ballots in which it was
+/// accepted and chosen.
 pub(crate) fn table(
     run: &DiagramSource<'_>,
     acceptors: &[AcceptorState],
@@ -305,9 +307,14 @@ pub(crate) fn table(
 ) -> Figure {
     let mut rows = state_rows(run, acceptors, ballots);
     let chosen: Vec<_> = ballots.iter().map(|ballot| ballot.chosen(run)).collect();
+    let accepted: Vec<_> = ballots.iter().map(|ballot| Some(ballot.tally(run)?.0)).collect();
+    let mut omitted_rows = 0;
     for (index, (ballot, value)) in ballots.iter().zip(&chosen).enumerate() {
-        let is_first_choice = value.is_some() && !chosen[..index].contains(value);
-        if !is_first_choice && index + BALLOTS_MAX < ballots.len() {
+        let is_first = |values: &[Option<Command>]| {
+            values[index].is_some() && !values[..index].contains(&values[index])
+        };
+        if !is_first(&accepted) && !is_first(&chosen) && index + LATEST_BALLOTS < ballots.len() {
+            omitted_rows += 1;
             continue;
         }
         // A higher ballot has no effect until an acceptor promises it.
@@ -332,6 +339,7 @@ pub(crate) fn table(
     Figure::Matrix(Matrix {
         columns,
         rows,
+        omitted_rows,
         corner: tr!(run, "Acceptors →").to_owned(),
         caption_heading: tr!(run, "Outcome").to_owned(),
         ..Matrix::default()

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, ColumnSet, Comparison, DiagramSource, Figure, LogTail, LogWords, LoggedEntry, Look,
-    Note, Panel, Tile, log_panel, names,
+    Candidate, ColumnSet, Comparison, Cursor, CursorShape, DiagramSource, Figure, LogTail,
+    LogWords, LoggedEntry, Look, Matrix, Note, Panel, Tile, log_panel, names,
 };
 use quorate_core::{
     Argument, NO_CLIENT, NodeId, NodeSet, Position, RuleFired, Tone, majority, phrase, tr,
@@ -94,8 +94,41 @@ pub(super) fn logs(run: &DiagramSource<'_>) -> Panel {
             }
         }
         matrix.column_sets.extend(old_majority(run));
+        mark_progress(run, matrix);
     });
     panel.note(tr!(run, "Each entry on disk shows its term.").to_owned())
+}
+
+/// The selected leader, or else the leader with the highest term.
+fn shown_leader<'a>(run: &DiagramSource<'a>) -> Option<(NodeId, (&'a Raft, &'a Disk))> {
+    let states = run.nodes().filter_map(|node| Some((node, run.cluster::<Raft>().state(node)?)));
+    states
+        .filter(|(_, (server, _))| server.role.is_leader())
+        .max_by_key(|(node, (_, disk))| (Some(*node) == run.selected, disk.current_term))
+}
+
+/// Marks the leader's `matchIndex` and `nextIndex` in each follower's log.
+fn mark_progress(run: &DiagramSource<'_>, matrix: &mut Matrix) {
+    const NAMES: [(CursorShape, &str); 2] =
+        [(CursorShape::Dot, "matchIndex"), (CursorShape::Arrow, "nextIndex")];
+    matrix.cursor_legend = NAMES.to_vec();
+    let Some((leader, (server, _))) = shown_leader(run) else { return };
+    for follower in server.followers(leader).iter() {
+        let progress = server.role.leadership().progress.get(follower.index());
+        let Some((progress, row)) = progress.zip(matrix.rows.get_mut(follower.index())) else {
+            continue;
+        };
+        let marks = [
+            ("match", progress.match_index, progress.match_index),
+            ("next", progress.next_index, progress.next_index.saturating_sub(1)),
+        ];
+        for ((id, index, entries_before), (shape, name)) in marks.into_iter().zip(NAMES) {
+            if let Some(boundary) = (entries_before as usize).checked_sub(matrix.omitted_columns) {
+                let description = format!("{leader}: {name}[{follower}] = {index}");
+                row.cursors.push(Cursor { id, shape, boundary, description });
+            }
+        }
+    }
 }
 
 /// The latest majority that a leader counted, if the entry was from an earlier term (Figure 8).
@@ -111,12 +144,9 @@ fn old_majority(run: &DiagramSource<'_>) -> Option<ColumnSet> {
     })
 }
 
-/// The progress of the selected leader, or else of the leader with the highest term.
+/// What a leader knows of each follower's log.
 pub(super) fn replication(run: &DiagramSource<'_>) -> Option<Panel> {
-    let states = run.nodes().filter_map(|node| Some((node, run.cluster::<Raft>().state(node)?)));
-    let (leader, (server, disk)) = states
-        .filter(|(_, (server, _))| server.role.is_leader())
-        .max_by_key(|(node, (_, disk))| (Some(*node) == run.selected, disk.current_term))?;
+    let (leader, (server, disk)) = shown_leader(run)?;
     let leadership = server.role.leadership();
     let followers = server.followers(leader);
     let columns = vec![("match", "matchIndex".to_owned()), ("next", "nextIndex".to_owned())];
