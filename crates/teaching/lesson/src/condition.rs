@@ -6,8 +6,8 @@ mod count;
 use std::fmt;
 
 use quorate_core::{
-    Holding, Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status, Tick,
-    phrase, text,
+    Argument, Holding, Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status,
+    Text, Tick, phrase, text,
 };
 use quorate_scenario::{ErrorDetail, parse_action, parse_duration, verbs};
 use quorate_simulator::{
@@ -18,9 +18,16 @@ use quorate_simulator::{
 pub(crate) use cache::NodeCache;
 pub use count::ClauseProgress;
 
-static CLAUSE_HELP: &Phrase<0> = phrase!(
-    "conditions look like “2 leader”, “3 have committed SET x 3” or “ElectionSafety violated”"
-);
+/// Examples with a role and a property of the run's protocol, which may have no leader.
+fn clause_help(setup: &Setup) -> Text {
+    let roles = setup.protocol.meta().roles;
+    let role = roles.iter().find(|role| role.is_leader).or(roles.first());
+    text!(
+        "conditions look like “2 {role}”, “3 have committed SET x 3” or “{property} violated”",
+        role = Argument::Literal(role.map_or("ROLE", |role| role.id)),
+        property = Argument::Literal(setup.protocol.properties().first().map_or("ID", |it| it.id)),
+    )
+}
 
 /// A predicate on an event and the resulting state.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -161,7 +168,7 @@ impl Clause {
         let invalid =
             |help| ConditionError::new(ErrorDetail::invalid(phrase!("condition"), help), text);
         let words: Vec<&str> = text.split_whitespace().collect();
-        let (first, rest) = words.split_first().ok_or_else(|| invalid(CLAUSE_HELP.text()))?;
+        let (first, rest) = words.split_first().ok_or_else(|| invalid(clause_help(setup)))?;
         // Some property IDs are also valid node names.
         let selector = selector(first).filter(|_| rest != ["violated"]);
         if let Some(selector) = selector.filter(|selector| !selector.is_valid(setup)) {
@@ -213,7 +220,7 @@ impl Clause {
             (Some(selector), [name]) if !selector.is_client() => {
                 Self::parse_rule_or_role(selector, name, meta)
             }
-            (Some(selector), _) if !selector.is_client() => Err(invalid(CLAUSE_HELP.text())),
+            (Some(selector), _) if !selector.is_client() => Err(invalid(clause_help(setup))),
             _ => parse_action(text, setup).map(Self::ActionApplied).map_err(|error| {
                 // If the first word is followed by node names, it is probably a misspelled action
                 // verb, so report the action parser's error and suggestion.
@@ -221,7 +228,7 @@ impl Clause {
                 if selector.is_some() || has_nodes || verbs().any(|verb| verb == *first) {
                     ConditionError::new(error.problem, &error.found)
                 } else {
-                    invalid(CLAUSE_HELP.text())
+                    invalid(clause_help(setup))
                 }
             }),
         }

@@ -94,21 +94,23 @@ pub(crate) fn offers_requests(session: &Session, limits: Option<&Limits>) -> boo
 
 /// Where a client sends a request that names no node.
 #[derive(Clone, Copy, PartialEq, Debug)]
-enum DefaultTarget {
+pub(crate) enum DefaultTarget {
     AllNodes,
     Leader,
+    Coordinator,
     AnyNode,
 }
 
 impl DefaultTarget {
-    fn of(meta: &Meta) -> Self {
+    pub(crate) fn of(meta: &Meta) -> Self {
         if meta.recipients == Recipients::All {
-            Self::AllNodes
-        } else if meta.roles.iter().any(|role| role.is_leader && role.has_crown) {
-            // A role without a crown, such as the coordinator of one request, leads no cluster.
-            Self::Leader
-        } else {
-            Self::AnyNode
+            return Self::AllNodes;
+        }
+        // A role without a crown, such as the coordinator of one request, leads no cluster.
+        match meta.roles.iter().find(|role| role.is_leader && role.has_crown) {
+            Some(role) if role.id == "coordinator" => Self::Coordinator,
+            Some(_) => Self::Leader,
+            None => Self::AnyNode,
         }
     }
 
@@ -116,6 +118,7 @@ impl DefaultTarget {
         match self {
             Self::AllNodes => phrase!("all nodes" as request),
             Self::Leader => phrase!("last known leader"),
+            Self::Coordinator => phrase!("last known coordinator"),
             Self::AnyNode => phrase!("any node" as request),
         }
     }
@@ -273,11 +276,12 @@ mod tests {
     #[test]
     fn only_a_protocol_with_a_leader_offers_one() {
         for (id, expected) in [
-            ("raft", DefaultTarget::Leader),         // tidy: test inputs
-            ("totem", DefaultTarget::AnyNode),       // tidy: test inputs
-            ("basic-paxos", DefaultTarget::AnyNode), // tidy: test inputs
-            ("nwr", DefaultTarget::AnyNode),         // tidy: test inputs
-            ("fast-paxos", DefaultTarget::AllNodes), // tidy: test inputs
+            ("raft", DefaultTarget::Leader),                  // tidy: test inputs
+            ("two-phase-commit", DefaultTarget::Coordinator), // tidy: test inputs
+            ("totem", DefaultTarget::AnyNode),                // tidy: test inputs
+            ("basic-paxos", DefaultTarget::AnyNode),          // tidy: test inputs
+            ("nwr", DefaultTarget::AnyNode),                  // tidy: test inputs
+            ("fast-paxos", DefaultTarget::AllNodes),          // tidy: test inputs
         ] {
             let protocol = quorate_catalog::find(id).expect(id);
             assert_eq!(DefaultTarget::of(protocol.meta()), expected, "{id}");

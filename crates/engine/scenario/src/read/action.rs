@@ -633,7 +633,7 @@ impl ActionParser {
         let last = NodeId::new(self.setup.nodes.saturating_sub(1));
         ErrorDetail::unknown(
             phrase!("request target"),
-            text!("use L (the presumed leader) or a node from A to {last}"),
+            text!("use L (the client chooses) or a node from A to {last}"),
         )
     }
 }

@@ -6,7 +6,9 @@ use quorate_simulator::ClientOperation;
 use yew::{Html, classes, html};
 
 use super::value::node_chip;
-use crate::simulator::actions::{RequestForm, action_buttons, offers_requests, retry};
+use crate::simulator::actions::{
+    DefaultTarget, RequestForm, action_buttons, offers_requests, retry,
+};
 use crate::simulator::context::SimulatorContext;
 
 /// The number of recent requests to show.
@@ -46,7 +48,7 @@ pub(super) fn client(sim: &SimulatorContext, id: NodeId) -> Html {
             }
             if let Some(node) = leader_hint {
                 <p>
-                    { text!("Last known leader: {node}.").render(sim.language()) }
+                    { hint_text(sim, node) }
                     { " " }{ node_chip(sim, node) }
                 </p>
             }
@@ -58,6 +60,15 @@ pub(super) fn client(sim: &SimulatorContext, id: NodeId) -> Html {
             }
             { history(sim, &operations) }
         </div>
+    }
+}
+
+/// Describes the node that the client remembers, which is a leader only if the protocol has one.
+fn hint_text(sim: &SimulatorContext, node: NodeId) -> String {
+    match sim.session.read(|session| DefaultTarget::of(session.meta())) {
+        DefaultTarget::Leader => tr!(sim, "Last known leader: {node}."),
+        DefaultTarget::Coordinator => tr!(sim, "Last known coordinator: {node}."),
+        DefaultTarget::AllNodes | DefaultTarget::AnyNode => tr!(sim, "Preferred node: {node}."),
     }
 }
 
