@@ -29,7 +29,7 @@ pub struct Matrix {
     pub divider: Option<(String, String)>,
     /// The number of rows that the protocol left out. The drawing adds those that do not fit.
     pub omitted_rows: usize,
-    /// The number of columns that the protocol left out before the first.
+    /// The number of columns that the protocol left out. In a sequence, they precede the first.
     pub omitted_columns: usize,
     /// True if a sequence has no earlier columns besides [`Self::omitted_columns`].
     pub is_fully_counted: bool,

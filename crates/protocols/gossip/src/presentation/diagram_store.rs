@@ -108,6 +108,7 @@ pub(crate) fn queues<C: Payload>(
         }
     });
     matrix.rows.remove(sender.index());
+    matrix.omitted_columns = first;
     matrix.arrows = None;
     Panel::new("queues", tr!(run, "{sender}'s outgoing queues"), Figure::Matrix(matrix))
         .note(tr!(run, "An Ack clears a message.").to_owned())

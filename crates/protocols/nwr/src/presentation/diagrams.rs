@@ -277,7 +277,13 @@ fn possible_quorums(
             });
         Row::new(Header::new(id, names(quorum.iter())).note(note), tiles)
     });
-    let matrix = Matrix { columns: columns.collect(), rows: rows.collect(), ..Matrix::default() };
+    let omitted_rows = quorums.len().saturating_sub(ROWS_MAX);
+    let matrix = Matrix {
+        columns: columns.collect(),
+        rows: rows.collect(),
+        omitted_rows,
+        ..Matrix::default()
+    };
     let panel =
         Panel::new("quorums", tr!(run, "Possible read quorums").to_owned(), Figure::Matrix(matrix))
             .past();

@@ -314,6 +314,9 @@ fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
         )
     });
     matrix.is_sequence = true;
+    // This is a lower bound, because other nodes may have delivered other messages.
+    let delivered = nodes.iter().map(|node| node.log.len()).max().unwrap_or(0);
+    matrix.omitted_columns = delivered.saturating_sub(messages.len());
     matrix.arrows = None;
     for node in nodes {
         matrix.rows[node.me.index()].header.note = format!("aru {}", node.ring.aru);

@@ -9,7 +9,7 @@ use quorate_scenario::{Scenario, find_protocol, link};
 use quorate_simulator::{FaultIntensity, Record, Run, Setup};
 use quorate_test_tiers::{by_tier, seeds};
 
-use super::viewer::{FRAME_MS, Viewer, has_leader, reading_ms};
+use super::viewer::{FRAME_MS, Seen, Viewer, has_leader, reading_ms};
 
 /// Both ends of a period are seen up to one frame late.
 const TOLERANCE_MS: f64 = 2.0 * FRAME_MS;
@@ -97,21 +97,37 @@ fn openings_are_short() {
     failures.report();
 }
 
+/// The sentences that were outdated before they could be read, and the number of all sentences.
+fn outdated_early(scenario: &Scenario) -> (Vec<String>, usize) {
+    let mut viewer = Viewer::new(scenario);
+    let finished = viewer.watch(60.0).seen.split_last().map_or(&[][..], |(_, earlier)| earlier);
+    let is_early =
+        |seen: &&Seen| seen.current_ms + TOLERANCE_MS < reading_ms(&seen.line, Language::English);
+    let early = finished.iter().filter(is_early).map(|seen| seen.line.render(Language::English));
+    (early.collect(), finished.len())
+}
+
+/// In these openings, a node changes its role or ballot soon after its sentence.
+#[test]
+fn playback_slows_down_before_a_sentence_is_outdated() {
+    for id in ["totem", "zab", "fast-paxos"] {
+        let protocol = find_protocol(id, PROTOCOLS).expect("a built-in protocol");
+        let scenario = textbook_case(initial_scenario(initial_setup(protocol, 7)));
+        assert_eq!(outdated_early(&scenario).0, [""; 0], "{id}");
+    }
+}
+
 /// An event can outdate a sentence at once, and playback never freezes a message to prevent that.
 #[test]
 fn nearly_every_sentence_is_read_before_it_is_outdated() {
-    let (mut count, mut early) = (0, Vec::new());
+    let (mut early, mut count) = (Vec::new(), 0);
     for protocol in PROTOCOLS {
         for seed in seeds(1, 10) {
             let setup = initial_setup(*protocol, seed);
-            let mut viewer = Viewer::new(&random_scenario(&setup, FaultIntensity::default()));
-            viewer.watch(60.0);
-            for seen in viewer.seen.iter().rev().skip(1) {
-                count += 1;
-                if seen.current_ms + TOLERANCE_MS < reading_ms(&seen.line, Language::English) {
-                    early.push(seen.line.render(Language::English));
-                }
-            }
+            let (outdated, all) =
+                outdated_early(&random_scenario(&setup, FaultIntensity::default()));
+            early.extend(outdated);
+            count += all;
         }
     }
     println!("{} of {count} sentences were outdated early", early.len());

@@ -271,7 +271,8 @@ fn displaced_epoch<'a>(node: &'a NodeVisual, diagram: &ClusterDiagram) -> Option
         || fact.chip.text == node.headline
         || is_in_attempt;
     // Without elections, the status label is not an epoch, and only repeats the fact.
-    let is_epoch = node.has_epochs && diagram.meta.roles.iter().any(|role| role.is_elected);
+    let is_epoch = node.ring.is_some()
+        || node.has_epochs && diagram.meta.roles.iter().any(|role| role.is_elected);
     (is_epoch && node.has_headline() && !is_shown).then_some(&*node.headline)
 }
 

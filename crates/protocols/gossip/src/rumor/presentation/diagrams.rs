@@ -188,20 +188,19 @@ fn contact(run: &DiagramSource<'_>) -> Option<Panel> {
 
 fn rumors(run: &DiagramSource<'_>) -> Panel {
     let cluster = run.cluster::<RumorMongering>();
-    let recent = run
-        .nodes()
-        .filter_map(|node| cluster.durable(node))
-        .flat_map(|disk| disk.rumors.iter().rev().take(RUMORS_MAX));
-    let recent: SortedMap<_, _> =
-        recent.map(|rumor| (rumor.update.version(), rumor.update)).collect();
-    let updates: Vec<_> = recent.values().skip(recent.len().saturating_sub(RUMORS_MAX)).collect();
+    let disks = run.nodes().filter_map(|node| cluster.durable(node));
+    let known = disks.flat_map(|disk| disk.rumors.iter());
+    let known: SortedMap<_, _> =
+        known.map(|rumor| (rumor.update.version(), rumor.update)).collect();
+    let omitted_columns = known.len().saturating_sub(RUMORS_MAX);
+    let updates: Vec<_> = known.values().skip(omitted_columns).collect();
     let columns = updates.iter().map(|update| {
         Header::new(
             format!("{}.{}", update.id.client, update.id.sequence),
             update.operation().to_string(),
         )
     });
-    let matrix = run.node_matrix(columns.collect(), &|node, column| {
+    let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
         let id = updates[column].id;
         let hot = cluster
             .volatile(node)
@@ -219,5 +218,6 @@ fn rumors(run: &DiagramSource<'_>) -> Panel {
             tile(Look::Empty, Compartment::Susceptible)
         }
     });
+    matrix.omitted_columns = omitted_columns;
     Panel::new("rumors", tr!(run, "Latest rumors").to_owned(), Figure::Matrix(matrix))
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Tile, names};
 use quorate_core::text::format_decimal;
-use quorate_core::{NodeId, Parameters, RuleFired, SortedMap, Tone, tr};
+use quorate_core::{NodeId, Parameters, RuleFired, SortedMap, SortedSet, Tone, tr};
 
 use super::{diagram_exchange, rules};
 use crate::scuttlebutt::message::Message;
@@ -92,11 +92,13 @@ fn versions(run: &DiagramSource<'_>) -> Panel {
 /// The first keys of the selected owner and the owners after it.
 fn entries(run: &DiagramSource<'_>) -> Option<Panel> {
     let mut newest = SortedMap::new();
+    let mut keys = SortedSet::new();
     let first = run.selected.unwrap_or(NodeId::new(0));
     for owner in run.nodes().skip(first.index()).chain(run.nodes().take(first.index())) {
         for replica in run.nodes().filter_map(|node| replica(run, node, owner)) {
             for entry in replica.entries() {
                 let key = (owner, entry.key);
+                keys.insert(key);
                 let version = (replica.version.generation, entry.version);
                 if newest.get(&key).map_or(newest.len() < KEYS_MAX, |known| *known < version) {
                     newest.insert(key, version);
@@ -132,6 +134,7 @@ fn entries(run: &DiagramSource<'_>) -> Option<Panel> {
         tile.note(format!("v{}", entry.version))
     });
     matrix.arrows = Some(diagram_exchange::arrow);
+    matrix.omitted_columns = keys.len() - newest.len();
     let panel =
         Panel::new("entries", tr!(run, "Entries at each node").to_owned(), Figure::Matrix(matrix))
             .note(tr!(run, "v is the version of the write.").to_owned())
