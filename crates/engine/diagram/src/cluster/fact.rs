@@ -1,7 +1,9 @@
 //! The one fact that free play shows beside each node.
 
 use quorate_core::status::Opinion;
-use quorate_core::{Fact, Meter, NodeId, NodeView, Position, RequestId, Tone, Value, tr};
+use quorate_core::{
+    Compartment, Fact, Meter, NodeId, NodeView, Position, RequestId, Tone, Value, tr,
+};
 
 use crate::cluster::cell_row::{CellVisual, cell_class, has_log};
 use crate::cluster::emphasis::holds_request;
@@ -132,7 +134,12 @@ impl ClusterDiagram {
     /// Completes a node's fact with the state of the other nodes.
     pub(crate) fn fact(&self, node: &NodeVisual) -> Option<Chip> {
         let NodeFact { declared, chip, held, .. } = node.fact.as_ref()?;
-        let is_stale = || node.epoch > 0 && self.nodes.iter().any(|it| it.epoch > node.epoch);
+        let is_behind = || match node.compartment {
+            // An epoch may only count the updates, so the spread of the latest one decides.
+            Some(compartment) => compartment == Compartment::Susceptible,
+            None => self.nodes.iter().any(|it| it.epoch > node.epoch),
+        };
+        let is_stale = || node.epoch > 0 && is_behind();
         match declared {
             Fact::Freshness if is_stale() => {
                 let text = [&chip.text, tr!(self.options.language, " (stale)")].concat();

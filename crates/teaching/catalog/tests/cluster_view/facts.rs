@@ -20,6 +20,8 @@ fn each_node_shows_the_fact_that_matters() {
         ("basic-paxos n3 c1 w0~10 X A S5", 300, ["learned 5"; 3]),
         ("two-phase-commit n3 c1 w0~10 X A S6", 900, ["$6", "$97", "$37"]),
         ("scuttlebutt n3 c1 w0~10 X A S5", 3_000, ["x = 5"; 3]),
+        // A has missed the first rumor, but its value is the newest.
+        ("rumor n3 c1 w0~5 cut A-BC~10 X B S5~3000 heal~3010 X A S6", 5_000, ["x = 6"; 3]),
         ("totem n3 c1 w0~600 X A S5", 900, ["delivered SET x 5"; 3]),
         (
             "direct-mail n3 c1 w0~10 X A S1~200 cut C-AB~210 X A S5",
@@ -38,7 +40,7 @@ fn each_node_shows_the_fact_that_matters() {
 fn the_nodes_of_two_rings_with_one_number_show_different_names() {
     let run = timeline("totem n5 x7 w0~1000 cut AB-CDE", 2_500);
     let picture = ClusterPicture::new(&run, &options(), &Highlights::default(), true);
-    let names = find_by_class(&picture.shape, "headline").into_iter().map(|it| it.content());
+    let names = find_by_class(&picture.shape, "headline").into_iter().map(Shape::content);
     assert_eq!(Vec::from_iter(names), ["12·A", "12·A", "12·C", "12·C", "12·C"]);
 }
 
