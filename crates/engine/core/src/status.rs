@@ -249,8 +249,9 @@ pub struct DisseminationStatus {
     pub has_data: bool,
     /// True if a member will still send an update to a member that lacks it.
     pub is_spreading: bool,
-    /// True if the protocol is expected to miss some members now and then, even without a fault.
-    pub accepts_residue: bool,
+    /// The headline for an update that stops spreading too early, if the protocol accepts that even
+    /// without a fault.
+    pub residue: Option<&'static Phrase<0>>,
     /// The kinds of message that can deliver an update after its sender has stopped spreading it.
     pub carriers: &'static [KindCode],
 }

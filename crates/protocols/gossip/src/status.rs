@@ -29,7 +29,7 @@ where
         missing: None,
         has_data: !newest.is_empty(),
         is_spreading: false,
-        accepts_residue: false,
+        residue: None,
         carriers: &[],
     };
     for &(item, (version, update)) in &newest {

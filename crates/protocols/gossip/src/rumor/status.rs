@@ -1,7 +1,7 @@
 //! Which sites have the latest updates, and whether the others will receive them.
 
 use quorate_core::status::DisseminationStatus;
-use quorate_core::{Cluster, NodeId};
+use quorate_core::{Cluster, NodeId, phrase};
 
 use super::message::kind;
 use super::{Monitor, RumorMongering};
@@ -22,5 +22,6 @@ pub(super) fn status(
     let mut hot = states.flat_map(|site| &site.hot_rumors);
     let is_spreading = status.missing.is_some()
         && hot.any(|rumor| disks.iter().any(|disk| !disk.contains(rumor.update.id)));
-    DisseminationStatus { is_spreading, accepts_residue: true, carriers: &[kind::RUMOR], ..status }
+    let residue = Some(phrase!("The rumor died out."));
+    DisseminationStatus { is_spreading, residue, carriers: &[kind::RUMOR], ..status }
 }

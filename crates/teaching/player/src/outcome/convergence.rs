@@ -53,9 +53,12 @@ impl Observer<'_> {
             tr!(language, "No node will send it to the others.")
         };
         let mut outcome = self.stuck(self.join(&fact, cause));
-        if outcome.kind == OutcomeKind::Stuck && all.accepts_residue && !all.is_spreading {
+        if let Some(headline) = all.residue
+            && outcome.kind == OutcomeKind::Stuck
+            && !all.is_spreading
+        {
             outcome.kind = OutcomeKind::Residue;
-            outcome.headline = tr!(language, "The rumor died out.").to_owned();
+            outcome.headline = headline.as_str(language).to_owned();
         }
         outcome
     }
