@@ -9,7 +9,7 @@ use quorate_core::Language;
 use quorate_core::diagrams::{
     CHIP_DELIMITERS, DiagramSource, Figure, Header, Matrix, Panel, Row, Tile,
 };
-use quorate_core::staging::matches;
+use quorate_core::staging::{Highlight, matches};
 use quorate_diagram::{LessonPicture, LessonPictureOptions, Size};
 use quorate_lesson::{Lesson, LessonContent, Storyboard};
 use quorate_simulator::Timeline;
@@ -114,7 +114,7 @@ fn check(run: &Timeline, options: LessonPictureOptions<'_>) -> (Vec<String>, Vec
             pictures.push(LessonPicture::new(describe, run, options));
         }
     }
-    let patterns: Vec<_> = options.highlights.iter().flat_map(|it| it.patterns()).collect();
+    let patterns: Vec<_> = options.highlights.iter().flat_map(Highlight::patterns).collect();
     let mut problems = Vec::new();
     for panel in panels.borrow().iter() {
         let Figure::Matrix(matrix) = &panel.figure else { continue };

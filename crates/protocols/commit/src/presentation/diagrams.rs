@@ -176,7 +176,13 @@ fn sites<V: Variant>(run: &DiagramSource<'_>) -> Panel {
     let matrix = Matrix { columns, rows: rows.collect(), ..Matrix::default() };
     let total: i128 = run.nodes().filter_map(disk).map(|disk| i128::from(disk.balance)).sum();
     let total = tr!(run, "Total balance: {total}");
-    Panel::new("sites", tr!(run, "Sites").to_owned(), Figure::Matrix(matrix))
+    // A node may still be in an earlier transaction, for which its row is empty.
+    let title = if number > 1 {
+        tr!(run, "Sites in transaction {number}")
+    } else {
+        tr!(run, "Sites").to_owned()
+    };
+    Panel::new("sites", title, Figure::Matrix(matrix))
         .verdict(Tone::Neutral, total)
         .note(tr!(run, "A commit needs a yes from every participant.").to_owned())
 }

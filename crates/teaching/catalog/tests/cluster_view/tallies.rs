@@ -43,7 +43,7 @@ fn picture(session: &Session) -> Shape {
     ClusterPicture::new(session.timeline(), &options, &highlights, true).shape
 }
 
-/// Plays a run to its outcome, and passes each frame with the event of its sentence.
+/// Plays a run to its outcome, and passes each frame with the event of its headline.
 fn watch(script: &str, mut check: impl FnMut(&Session, &Event)) {
     let mut player = open(script);
     for _ in 0..400 {
@@ -52,7 +52,7 @@ fn watch(script: &str, mut check: impl FnMut(&Session, &Event)) {
             break;
         }
         let session = player.session(RunSide::First);
-        let line = session.narration(true).pop();
+        let line = session.narration(true).pop().filter(|line| !line.is_past);
         if let Some(event) = line.and_then(|it| session.timeline().window().find(it.event)) {
             check(session, event);
         }
@@ -129,5 +129,6 @@ fn a_collision_shows_both_values_at_the_coordinator() {
             frames += 1;
         });
     }
+    dbg!(frames);
     assert!(frames > 0);
 }

@@ -189,9 +189,10 @@ impl Spreads {
         let new = spread.count(end).saturating_sub(spread.count(line.event - 1));
         if new > 0 {
             line.text = text!(
-                "Round {round}: {count} more node receives the update"
-                    | "Round {round}: {count} more nodes receive the update",
+                "Round {round}: {count} more node receives {update}"
+                    | "Round {round}: {count} more nodes receive {update}",
                 count = new,
+                update = spread.update,
             );
         }
     }

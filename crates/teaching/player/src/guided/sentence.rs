@@ -228,17 +228,9 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         ..Sentence::about(entry, kind, owner, text)
     };
     let mut all = Vec::new();
-    let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
-    let omits_roles = has_story && !event.rules.iter().all(is_role);
-    let is_omitted = |fired: &RuleFired| {
-        fired.rule.is_minor && !meta.defining_rules.iter().any(|it| it.id == fired.rule.id)
-            || omits_roles && is_role(fired)
-    };
-    let rules = event.rules.iter().filter(|it| !is_omitted(it));
-    let rules = rules.filter(|it| it.rule.id != DROP_RULE);
+    let rules = narrated_rules(event, world);
     // A script's own rule states its command better than the generic sentence does.
-    let states_command =
-        is_command(event, world) && event.rejection.is_none() && rules.clone().next().is_some();
+    let states_command = is_command(event, world) && event.rejection.is_none() && !rules.is_empty();
     if let (EventKind::Action(action), false) = (&event.kind, states_command) {
         let text = action_text(action, event, world);
         let owner = requester(action).unwrap_or(inherited);
@@ -285,6 +277,20 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         all.push(sentence(Kind::Violation, Owner::Protocol, *text));
     }
     all
+}
+
+/// The rules of an event that may get a sentence.
+fn narrated_rules<'a>(event: &'a Event, world: &World) -> Vec<&'a RuleFired> {
+    let protocol = world.setup().protocol;
+    let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
+    let omits_roles = protocol.opening().is_some() && !event.rules.iter().all(is_role);
+    let is_narrated = |fired: &&RuleFired| {
+        if fired.rule.is_minor {
+            return protocol.meta().defining_rules.iter().any(|rule| rule.id == fired.rule.id);
+        }
+        fired.rule.id != DROP_RULE && !(omits_roles && is_role(fired))
+    };
+    event.rules.iter().filter(is_narrated).collect()
 }
 
 /// The owner of a request action. A queued request has no sequence number yet.

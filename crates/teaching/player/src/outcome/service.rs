@@ -23,7 +23,7 @@ impl Observer<'_> {
             return self.stuck_without(reason, all.ability());
         }
         let Some((leader, _)) = log.leader else {
-            let fact = tr!(language, "No leader has the support of a quorum.");
+            let fact = tr!(language, "No leader is ready to commit writes.");
             return match ability {
                 Ability::Uncertain(reason) => self.no_guarantee(fact, reason.text()),
                 _ => self.not_agreed(fact.to_owned()),

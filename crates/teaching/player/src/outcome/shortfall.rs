@@ -103,6 +103,8 @@ impl Observer<'_> {
             Scope::BestSide => tr!(language, "No side has more than {amount}"),
             Scope::OneSide => tr!(language, "One side has {amount}"),
             Scope::LeaderSide => tr!(language, "Its side has {amount}"),
+            // A crashed node is drawn on its side, but does not count.
+            Scope::TheirSide if counts_nodes => tr!(language, "That side has {amount} running"),
             Scope::TheirSide => tr!(language, "That side has {amount}"),
             Scope::Neighbors => tr!(language, "Counting itself, it can reach {amount}"),
         };
