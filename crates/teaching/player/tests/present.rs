@@ -73,7 +73,13 @@ fn stale_headline(player: &Player) -> Option<String> {
         return None;
     }
     let now = session.world().processes().get(event.location?.index())?.node.summary();
-    (now != event.after?.summary).then(|| format!("the headline is “{headline}”"))
+    // A node handles its messages to itself in the same instant.
+    let mut step = session.timeline().window().events.iter().filter(|it| {
+        it.number >= event.number
+            && (it.location, it.timestamp.tick) == (event.location, event.timestamp.tick)
+    });
+    let agrees = step.any(|it| it.after.is_some_and(|after| after.summary == now));
+    (!agrees).then(|| format!("the headline is “{headline}”"))
 }
 
 /// The default settings or, for an odd seed, those of an example, which enable further panels.

@@ -129,6 +129,6 @@ fn a_collision_shows_both_values_at_the_coordinator() {
             frames += 1;
         });
     }
-    dbg!(frames);
-    assert!(frames > 0);
+    // The coordinator's vote for its own proposal must not outdate the sentence at once.
+    assert!(frames > 4 * 5, "{frames}");
 }

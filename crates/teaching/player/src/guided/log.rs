@@ -199,6 +199,20 @@ impl EventLog {
         (number + 1..).map_while(|number| self.get(number))
     }
 
+    /// Follows the messages that the node of event `number` sends to itself without a delay, and
+    /// returns the last receipt up to event `until`. A reader sees them all as one step.
+    pub(super) fn end_of_step(&self, number: u64, until: u64) -> Option<&Entry> {
+        let mut last = self.get(number)?;
+        let tick = last.tick;
+        for entry in self.after(number).take_while(|it| it.tick == tick && it.number <= until) {
+            let is_own = matches!(entry.trigger, Trigger::Message(id) if id.from == id.to);
+            if is_own && entry.parent == last.number {
+                last = entry;
+            }
+        }
+        Some(last)
+    }
+
     /// The time of the first known event after event `number` that changes the subject.
     pub(super) fn change_after(&self, number: u64, subject: Subject) -> Option<Tick> {
         let is_change = |other: Subject| other.node == subject.node && other != subject;

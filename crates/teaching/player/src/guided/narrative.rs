@@ -265,13 +265,17 @@ impl Narrative {
         if self.is_stepped && self.is_guided() {
             return false;
         }
-        beat.sentence.subject().is_some_and(|subject| subject.has_changed(world))
+        let Some(subject) = beat.sentence.subject() else { return false };
+        let end = self.log.end_of_step(beat.sentence.event, world.events());
+        end.and_then(|entry| entry.subject).unwrap_or(subject).has_changed(world)
     }
 
     /// The time from which the latest sentence no longer describes its node, if that is known.
     pub(super) fn expiry(&self, timeline: &Timeline) -> Option<Tick> {
         let sentence = &self.latest_beat(timeline)?.sentence;
-        self.log.change_after(sentence.event, sentence.subject()?)
+        sentence.subject()?;
+        let end = self.log.end_of_step(sentence.event, u64::MAX)?;
+        self.log.change_after(end.number, end.subject?)
     }
 
     fn latest_beat(&self, timeline: &Timeline) -> Option<&Beat> {
