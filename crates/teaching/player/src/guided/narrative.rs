@@ -11,7 +11,7 @@ use quorate_simulator::{
 
 use super::beats::{Beat, Beats, Line};
 use super::log::{EventLog, Prominence, hop};
-use super::rounds::Spreads;
+use super::rounds::{Spreads, is_spreading};
 use super::sentence::{Kind, opens_prompt, sentences};
 use quorate_lesson::pace::{FLIGHTS_MAX, WORK_MAX};
 
@@ -264,6 +264,10 @@ impl Narrative {
         // A step shows a sentence with its consequences, and the user has asked to see both.
         if self.is_stepped && self.is_guided() {
             return false;
+        }
+        // Playback ends with the last round, but a seek can go far beyond it.
+        if matches!(beat.sentence.kind, Kind::Round(_)) {
+            return !self.is_guided() && !is_spreading(world);
         }
         let Some(subject) = beat.sentence.subject() else { return false };
         let end = self.log.end_of_step(beat.sentence.event, world.events());

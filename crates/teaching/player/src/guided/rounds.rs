@@ -12,6 +12,12 @@ use super::beats::{Beat, Beats, Line};
 use super::log::{Entry, EventLog, Owner, Prominence, Trigger};
 use super::sentence::{Kind, Sentence};
 
+/// True if a running node will still send an update to one that lacks it.
+pub(super) fn is_spreading(world: &World) -> bool {
+    let status = world.status(&world.running_nodes());
+    matches!(status, Some(ProtocolStatus::Dissemination(status)) if status.is_spreading)
+}
+
 /// The spread of one update.
 struct Spread {
     update: Argument,

@@ -183,6 +183,15 @@ fn after_a_seek_the_outcome_replaces_a_sentence_of_an_earlier_term() {
 }
 
 #[test]
+fn after_a_seek_the_outcome_replaces_a_round_that_is_over() {
+    for (end, start) in [(500, "Round"), (3_000, "The rumor died out.")] {
+        let player = player(&format!("1.rumor.n16.c1.x3095256256.w0~40.X.L.S5~{end}.end"));
+        let headline = player.headline(RunSide::First).unwrap_or_default();
+        assert!(headline.starts_with(start), "{headline}");
+    }
+}
+
+#[test]
 fn a_step_keeps_its_sentence() {
     let mut player = player("1.totem.n5.x7.w0");
     player.send(RunSide::First, Command::NextSentence);
