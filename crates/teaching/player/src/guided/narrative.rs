@@ -47,6 +47,8 @@ pub struct Narrative {
     pub(super) cursor: Option<Cursor>,
     /// True if the user plays one sentence at a time.
     pub(super) is_stepped: bool,
+    /// The time at which the run was opened. Earlier writes are not this user's.
+    opened_at: Tick,
     /// The schedule that the log follows.
     actions: Rc<[ScheduledAction]>,
     /// A copy of the run, ahead of the timeline.
@@ -59,13 +61,20 @@ pub struct Narrative {
 }
 
 impl Narrative {
+    /// Creates the narration of a run that opens at this time.
+    pub(crate) fn opened_at(tick: Tick) -> Self {
+        Self { opened_at: tick, ..Self::default() }
+    }
+
     /// Every beat of a scenario's first run, until the lookahead from its end and its last action
     /// finds nothing new, or the work limit is reached.
     pub(super) fn transcript(scenario: &Scenario) -> Vec<Beat> {
         let end = scenario.actions.last().map(|action| action.at).max(scenario.end);
         let horizon = end.unwrap_or_default().tick + LOOKAHEAD;
         let mut run = Run::new(&scenario.setup, &scenario.actions);
-        let (mut narrative, mut record) = (Self::default(), Record::new(Detail::All));
+        // A draft needs the sentences of every write.
+        let mut narrative = Self::opened_at(horizon);
+        let mut record = Record::new(Detail::All);
         while run.world().work() < WORK_MAX && run.next_tick().is_some_and(|it| it <= horizon) {
             run.step(&mut record);
             while let Some(event) = record.events.pop_front() {
@@ -106,7 +115,7 @@ impl Narrative {
     }
 
     fn clear(&mut self) {
-        *self = Self { actions: Rc::clone(&self.actions), ..Self::default() };
+        *self = Self { actions: Rc::clone(&self.actions), ..Self::opened_at(self.opened_at) };
     }
 
     /// Discards the events that an action, an undo or another branch has replaced.
@@ -138,6 +147,9 @@ impl Narrative {
         self.log.push(event, world);
         let mut sentences = sentences(event, &self.log, world);
         for sentence in &mut sentences {
+            if let Some(request) = &mut sentence.request {
+                request.is_users_write &= sentence.tick >= self.opened_at;
+            }
             sentence.is_later_write = self.beats.is_later_write(sentence, &self.log);
         }
         self.spreads.add(event, &mut sentences, &mut self.log, &mut self.beats, world);

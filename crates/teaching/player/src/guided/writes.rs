@@ -20,8 +20,8 @@ const FOLLOWED_HOPS_MAX: Tick = 48;
 pub(super) struct Request {
     client: NodeId,
     operation: Operation,
-    /// False for a read, a competing proposal or the request of an opening.
-    is_users_write: bool,
+    /// False for a read, a competing proposal or a request that the run opened with.
+    pub(super) is_users_write: bool,
 }
 
 impl Request {

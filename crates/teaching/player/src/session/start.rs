@@ -10,7 +10,7 @@ use quorate_simulator::{Action, Record, ScheduledAction, Setup, Timeline, Timest
 
 use super::budget::{self, SeekPurpose};
 use super::{Session, textbook_case};
-use crate::Host;
+use crate::{Host, Narrative};
 
 /// The maximum number of events in a replay that blocks the page.
 pub(crate) const EVENTS_MAX: u64 = 60_000;
@@ -61,6 +61,7 @@ impl Session {
     }
 
     fn open_for(scenario: Scenario, purpose: SeekPurpose) -> Self {
+        let narrative = Narrative::opened_at(scenario.end.unwrap_or_default().tick);
         let mut session = Self {
             timeline: Timeline::new(&scenario.setup, &scenario.actions),
             opened_scenario: scenario,
@@ -69,7 +70,7 @@ impl Session {
             pending_seek: None,
             aborted_seek: None,
             stall_reason: None,
-            narrative: RefCell::default(),
+            narrative: RefCell::new(narrative),
             is_blurred: false,
             has_guide_ended: false,
             tally: RefCell::default(),

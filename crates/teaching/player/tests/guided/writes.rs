@@ -1,9 +1,11 @@
 //! The user's first write gets all its sentences, and a later one only what is new.
 
 use quorate_catalog::PROTOCOLS;
+use quorate_core::Language::English;
 use quorate_core::time::SECOND;
 use quorate_core::{Key, NodeId, Operation, Service, Text};
-use quorate_player::{initial_scenario, initial_setup, textbook_case};
+use quorate_player::{Session, initial_scenario, initial_setup, textbook_case};
+use quorate_scenario::decode;
 use quorate_simulator::{Action, Group};
 
 use super::viewer::Viewer;
@@ -56,6 +58,19 @@ fn a_later_write_narrates_a_rule_that_is_new() {
     let transcript = viewer.watch(100.0).transcript();
     let (_, later) = transcript.split_once("X sends SET x 2 to B").expect(&transcript);
     assert!(later.contains("B is not the leader") && !later.contains("appends"), "{transcript}");
+}
+
+#[test]
+fn the_writes_of_a_link_do_not_count_as_the_users() {
+    let link = "1.raft.n5.x7.w0~800.X.L.S1~1000.X.L.S2~1200.end";
+    let mut session = Session::open(decode(link, PROTOCOLS).expect(link).scenario);
+    let latest = |session: &Session| session.narration(true).pop().expect(link).render(English);
+    assert_eq!(latest(&session), "X learns that SET x 2 succeeded");
+    for (value, expected) in [(3, "X learns that SET x 3 succeeded"), (4, "X sends SET x 4 to C")] {
+        session.act(write(value));
+        session.seek(session.clock() + SECOND / 5);
+        assert_eq!(latest(&session), expected);
+    }
 }
 
 #[test]
