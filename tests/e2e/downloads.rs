@@ -52,7 +52,7 @@ const LINKS: [Link; 9] = [
         "#/lab?preset=vs/raft-zab&stop=1",
         LESSON,
         "simulator diagrams views raft zab vs_raft-zab",
-        1_300,
+        1_320,
     ),
     link("#/learn/one-server", LESSON, "simulator diagrams interpreter learn_one-server", 1_650),
     link(

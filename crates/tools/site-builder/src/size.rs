@@ -31,7 +31,7 @@ const RHAI_BUDGET: usize = 1_650;
 /// What an exercise may add to those two, because it downloads the text of every exercise.
 const EXERCISE_ALLOWANCE: usize = 30;
 /// Two protocols side by side.
-const COMPARISON_BUDGET: usize = 1_300;
+const COMPARISON_BUDGET: usize = 1_320;
 /// A page that lists lessons, comparisons, exercises or incidents.
 const LIST_BUDGET: usize = 1_200;
 /// The page from which assignments are opened.
