@@ -143,15 +143,14 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
 
     /// Visits each operation that a node holds now, whether the node is up or down. This includes
     /// what its snapshot covers and what it has delivered, but nothing that it has truncated,
-    /// replaced or lost. Conditions and goals rely on the answer, so a protocol that stores
-    /// client operations must give one.
+    /// replaced or lost. There is no default, because an empty body makes every `have` condition
+    /// false.
     fn visit_holdings(
-        _: &Self::Monitor,
-        _: &Cluster<'_, Self>,
-        _node: NodeId,
-        _visit: &mut HoldingVisitor<'_>,
-    ) {
-    }
+        monitor: &Self::Monitor,
+        cluster: &Cluster<'_, Self>,
+        node: NodeId,
+        visit: &mut HoldingVisitor<'_>,
+    );
 
     /// True if a property is about the passage of time, such as a detection deadline or what
     /// follows the purge of a tombstone. The model checker freezes the clocks, so it cannot prove

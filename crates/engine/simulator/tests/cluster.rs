@@ -4,10 +4,10 @@ use std::convert::Infallible;
 
 use quorate_core::erase::Node;
 use quorate_core::{
-    AdminCommand, AdminCommandInfo, Cluster, Command, Cx, DeliveredContent, Delivery, Inspect, Key,
-    KindCode, Message, MessageView, Meta, NodeId, NodeSet, NodeView, NoticeInfo, Operation,
-    OperationResult, Outcome, Parameters, Property, Protocol, Recipients, StableHash, Subject,
-    Summary, Tick, entry, majority, phrase, text,
+    AdminCommand, AdminCommandInfo, Cluster, Command, Cx, DeliveredContent, Delivery,
+    HoldingVisitor, Inspect, Key, KindCode, Message, MessageView, Meta, NodeId, NodeSet, NodeView,
+    NoticeInfo, Operation, OperationResult, Outcome, Parameters, Property, Protocol, Recipients,
+    StableHash, Subject, Summary, Tick, entry, majority, phrase, text,
 };
 use quorate_simulator::{
     Action, Detail, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup,
@@ -114,6 +114,14 @@ impl<const ALL: bool> Protocol for MembershipNode<ALL> {
         let removed = removed.unwrap_or_default();
         let members = component.iter().filter(|node| !removed.contains(**node)).count();
         members >= majority(cluster.len() - removed.len())
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -4,8 +4,9 @@ use std::convert::Infallible;
 
 use quorate_core::time::SECOND;
 use quorate_core::{
-    AnyProtocol, Command, Cx, Inspect, Key, KeyValue, Linearizable, Meta, NodeId, NodeView,
-    Operation, Outcome, Parameters, Property, Protocol, StableHash, Summary, entry, text,
+    AnyProtocol, Cluster, Command, Cx, HoldingVisitor, Inspect, Key, KeyValue, Linearizable, Meta,
+    NodeId, NodeView, Operation, Outcome, Parameters, Property, Protocol, StableHash, Summary,
+    entry, text,
 };
 use quorate_simulator::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
 
@@ -46,6 +47,14 @@ impl<const PROMISE: usize> Protocol for Unreplicated<PROMISE> {
 
     fn linearizable(_: &Parameters) -> Linearizable {
         PROMISES[PROMISE]
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

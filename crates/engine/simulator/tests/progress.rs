@@ -3,9 +3,9 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Operation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
-    StableHash, Summary, Tick, entry, text,
+    Cluster, Command, Cx, HoldingVisitor, Inspect, KindCode, Message, MessageView, Meta, NodeId,
+    NodeView, Observation, Operation, Parameters, Property, PropertyMonitor, PropertyReport,
+    Protocol, StableHash, Summary, Tick, entry, text,
 };
 use quorate_simulator::{
     Action, LivenessObligation, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
@@ -80,6 +80,14 @@ impl Protocol for TokenRing {
     }
 
     fn on_request(&mut self, _: &Command, _: &mut Cx<'_, Self>) {}
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
+    }
 }
 
 impl Inspect<()> for TokenRing {

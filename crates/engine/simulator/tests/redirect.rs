@@ -3,8 +3,9 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    Command, Cx, Inspect, Key, Language, Meta, NodeId, NodeView, Operation, OperationResult,
-    Outcome, Parameters, Property, Protocol, Ratio, StableHash, Summary, Tick, entry, text,
+    Cluster, Command, Cx, HoldingVisitor, Inspect, Key, Language, Meta, NodeId, NodeView,
+    Operation, OperationResult, Outcome, Parameters, Property, Protocol, Ratio, StableHash,
+    Summary, Tick, entry, text,
 };
 use quorate_simulator::{
     Action, Detail, NetworkChange, Packet, Record, Run, ScheduledAction, Setup, Timestamp,
@@ -49,6 +50,14 @@ impl Protocol for FixedLeader {
         let is_leader = cx.me == A;
         let done = Outcome::Done(OperationResult::Value(None));
         cx.reply(command.id, if is_leader { done } else { Outcome::Redirect(Some(A)) });
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -2,8 +2,8 @@
 
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    AnyObservation, Cluster, Command, Cx, Meta, NodeId, NodeSet, Parameters, Phrase, Property,
-    Protocol, SharedVec, StableHash, Status as Running, Tick, Unhashed, phrase,
+    AnyObservation, Cluster, Command, Cx, HoldingVisitor, Meta, NodeId, NodeSet, Parameters,
+    Phrase, Property, Protocol, SharedVec, StableHash, Status as Running, Tick, Unhashed, phrase,
 };
 
 use crate::checks::properties::{self, Monitor};
@@ -176,6 +176,15 @@ impl Protocol for Bully {
 
     fn is_success(_: AnyObservation<'_>, cluster: &Cluster<'_, Self>) -> bool {
         properties::has_converged(cluster)
+    }
+
+    /// The nodes store no client operations.
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -1,9 +1,10 @@
 //! Tests the model checker with a toy protocol: a guest knocks, and a door admits or rejects it.
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, MessageView, Meta,
-    NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
-    StableHash, Summary, Tick, TimerCode, TimerInfo, TimerKind, entry, phrase, text,
+    AnyProtocol, Cluster, Command, Cx, Durable, Environment, HoldingVisitor, Inspect, KindCode,
+    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor,
+    PropertyReport, Protocol, StableHash, Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
+    phrase, text,
 };
 use quorate_model_checker::{
     Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status,
@@ -149,6 +150,14 @@ impl Protocol for Knocking {
 
     fn can_progress(cluster: &Cluster<'_, Self>, component: &[NodeId]) -> bool {
         component.len() == cluster.len()
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -5,9 +5,10 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, Inspect, KindCode,
-    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor,
-    PropertyReport, Protocol, StableHash, Summary, Tick, Transport, entry, phrase, text,
+    AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, HoldingVisitor, Inspect,
+    KindCode, MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property,
+    PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Tick, Transport, entry, phrase,
+    text,
 };
 use quorate_model_checker::{
     Content, Counterexample, Exploration, Limits, Move, StateSpace, Status,
@@ -121,6 +122,14 @@ impl Protocol for Greeting {
 
     fn can_progress(cluster: &Cluster<'_, Self>, component: &[NodeId]) -> bool {
         component.len() == cluster.len()
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -4,10 +4,10 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Environment, Inspect, Key, KindCode, Language, MessageView,
-    Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome, Parameters, Property,
-    PropertyMonitor, PropertyReport, Protocol, RequestId, Service, StableHash, Summary, Tick,
-    entry, phrase, text,
+    AnyProtocol, Cluster, Command, Cx, Environment, HoldingVisitor, Inspect, Key, KindCode,
+    Language, MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult,
+    Outcome, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, RequestId, Service,
+    StableHash, Summary, Tick, entry, phrase, text,
 };
 use quorate_model_checker::{
     Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status,
@@ -122,6 +122,14 @@ impl Protocol for Forwarding {
 
     fn can_progress(cluster: &Cluster<'_, Self>, component: &[NodeId]) -> bool {
         component.len() == cluster.len()
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -14,9 +14,9 @@ use std::fmt::{self, Debug};
 use std::rc::Rc;
 
 use quorate_core::{
-    Cluster, Command, Cx, Digest, Inspect, Meta, NodeId, NodeView, Observation, Parameters,
-    Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Symmetry, TimerCode,
-    TimerKind,
+    Cluster, Command, Cx, Digest, HoldingVisitor, Inspect, Meta, NodeId, NodeView, Observation,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Symmetry,
+    TimerCode, TimerKind,
 };
 
 use crate::meta::{SUMMARY, placeholder_view};
@@ -189,6 +189,14 @@ impl<S: Spec> Protocol for SpecNode<S> {
             durable: |(), _| (),
             message: |message, _| match *message {},
         })
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -6,9 +6,9 @@
 //! receives its own ID wins. Nodes that do not start an election begin in the `Lost` state.
 
 use quorate_core::{
-    Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash,
-    Summary, phrase, text,
+    Cluster, Command, Cx, HoldingVisitor, Inspect, KindCode, Message, MessageView, Meta, NodeId,
+    NodeView, Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
+    StableHash, Summary, phrase, text,
 };
 
 use crate::board::StepTimer;
@@ -111,6 +111,14 @@ impl Protocol for RingNode {
     }
 
     fn on_request(&mut self, _: &Command, _: &mut Cx<'_, Self>) {}
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
+    }
 }
 
 impl Inspect<()> for RingNode {

@@ -9,8 +9,9 @@
 use std::collections::BTreeSet;
 
 use quorate_core::{
-    Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, phrase,
+    Cluster, Command, Cx, HoldingVisitor, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash,
+    Summary, phrase,
 };
 
 use crate::board::StepTimer;
@@ -141,6 +142,14 @@ impl Protocol for EchoNode {
     }
 
     fn on_request(&mut self, _: &Command, _: &mut Cx<'_, Self>) {}
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
+    }
 }
 
 impl Inspect<()> for EchoNode {

@@ -15,8 +15,9 @@ pub mod single;
 use std::fmt::Debug;
 
 use quorate_core::{
-    Cluster, Command, Cx, Delivery, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyReport, Protocol, StableHash, Summary, phrase,
+    Cluster, Command, Cx, Delivery, HoldingVisitor, Inspect, KindCode, MessageView, Meta, NodeId,
+    NodeView, Observation, Parameters, Property, PropertyReport, Protocol, StableHash, Summary,
+    phrase,
 };
 use quorate_model_checker::Network;
 
@@ -163,6 +164,14 @@ impl<S: Server> Protocol for Register<S> {
     fn on_timer(&mut self, _: StepTimer, _: &mut Cx<'_, Self>) {}
 
     fn on_request(&mut self, _: &Command, _: &mut Cx<'_, Self>) {}
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
+    }
 }
 
 impl<S: Server> Inspect<()> for Register<S> {

@@ -7,9 +7,9 @@
 //! `Prepared` messages until it decides, and participants always accept the decision.
 
 use quorate_core::{
-    Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Symmetry,
-    TimerCode, TimerInfo, TimerKind, phrase,
+    Cluster, Command, Cx, HoldingVisitor, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash,
+    Summary, Symmetry, TimerCode, TimerInfo, TimerKind, phrase,
 };
 
 use crate::meta::{SUMMARY, model_meta, placeholder_view, require, size_parameter};
@@ -206,6 +206,14 @@ impl Protocol for TwoPhase {
             durable: |(), _| (),
             message: |message, _| *message,
         })
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -4,11 +4,11 @@
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    AnyProtocol, Cell, CellEquality, CellRow, Command, Cx, Delivery, Durable, Environment, Field,
-    Heartbeat, Inspect, KindCode, MessageView, Meta, Meter, NodeGroup, NodeId, NodeView,
-    OperationResult, Outcome, Parameters, Phrase, Position, Property, Protocol, Recipients,
-    Relation, Role, Service, Shape, StableHash, Summary, TimerCode, TimerInfo, TimerKind, Tone,
-    Transport, Value, entry, rules,
+    AnyProtocol, Cell, CellEquality, CellRow, Cluster, Command, Cx, Delivery, Durable, Environment,
+    Field, Heartbeat, HoldingVisitor, Inspect, KindCode, MessageView, Meta, Meter, NodeGroup,
+    NodeId, NodeView, OperationResult, Outcome, Parameters, Phrase, Position, Property, Protocol,
+    Recipients, Relation, Role, Service, Shape, StableHash, Summary, TimerCode, TimerInfo,
+    TimerKind, Tone, Transport, Value, entry, rules,
 };
 
 // The PO files hold no test strings, so these carry their own translations.
@@ -213,6 +213,14 @@ impl Protocol for Relay {
         let slot = disk.entries.len() as u64;
         cx.reply(command.id, Outcome::Done(OperationResult::Value(Some(7))));
         cx.deliver(Delivery::new(slot, round, Some(*command)));
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -4,9 +4,10 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    AdminCommandInfo, AnyProtocol, Bug, Choice, Command, Cx, DiskNotation, Environment, Inspect,
-    Kind, Meta, NodeId, NodeView, Parameter, Parameters, Property, Protocol, Recipients, Role,
-    Service, Shape, StableHash, Summary, TimerInfo, Tone, Transport, Unit, entry, phrase, text,
+    AdminCommandInfo, AnyProtocol, Bug, Choice, Cluster, Command, Cx, DiskNotation, Environment,
+    HoldingVisitor, Inspect, Kind, Meta, NodeId, NodeView, Parameter, Parameters, Property,
+    Protocol, Recipients, Role, Service, Shape, StableHash, Summary, TimerInfo, Tone, Transport,
+    Unit, entry, phrase, text,
 };
 
 static ROLE: Role = Role::new("still", phrase!("still"), Shape::Ring, Tone::Neutral);
@@ -135,6 +136,14 @@ impl Protocol for NoOpProtocol {
     fn initial_disk(text: &str) -> Option<()> {
         let term = |term: &str| term.parse::<u64>().is_ok();
         text.split(['.', '-']).all(term).then_some(())
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

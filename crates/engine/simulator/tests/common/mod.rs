@@ -2,8 +2,8 @@
 //! request also increments the counter, and the node responds once the write is durable.
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, Message,
-    MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
+    AnyProtocol, Cluster, Command, Cx, Durable, Environment, HoldingVisitor, Inspect, KindCode,
+    Message, MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
     Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Recipients, Role, Service,
     Shape, StableHash, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, entry, phrase,
     text,
@@ -145,6 +145,14 @@ impl Protocol for Beats {
 
     fn initial_disk(text: &str) -> Option<Count> {
         text.parse().ok().map(Count)
+    }
+
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -2,9 +2,9 @@
 
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    AnyObservation, Argument, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
-    NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Status, Subject, Tick,
-    Unhashed, phrase,
+    AnyObservation, Argument, Cluster, Command, Cx, DeliveredContent, Delivery, HoldingVisitor,
+    Meta, NodeId, NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Status,
+    Subject, Tick, Unhashed, phrase,
 };
 
 use super::accrual::Window;
@@ -204,6 +204,15 @@ impl Protocol for Heartbeats {
             return false;
         };
         !matches!(kind, notice::ALIVE | notice::REMOVED) && cluster.volatile(member).is_none()
+    }
+
+    /// The nodes store no client operations.
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 

@@ -2,8 +2,9 @@
 
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    AdminCommand, AnyObservation, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
-    Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Subject, Tick, Unhashed, phrase,
+    AdminCommand, AnyObservation, Cluster, Command, Cx, DeliveredContent, Delivery, HoldingVisitor,
+    Meta, NodeId, Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Subject, Tick,
+    Unhashed, phrase,
 };
 
 use super::bugs;
@@ -199,6 +200,15 @@ impl Protocol for Swim {
             return false;
         };
         kind == notice::for_state(State::Dead) && cluster.volatile(member).is_none()
+    }
+
+    /// The nodes store no client operations.
+    fn visit_holdings(
+        _: &Self::Monitor,
+        _: &Cluster<'_, Self>,
+        _: NodeId,
+        _: &mut HoldingVisitor<'_>,
+    ) {
     }
 }
 
