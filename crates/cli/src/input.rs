@@ -214,6 +214,7 @@ fn parse(
     if !is_builtin {
         let (first, second) = decoded.scenario.clone().split_runs();
         warnings.extend([first].iter().chain(&second).flat_map(Scenario::input_warnings));
+        warnings.extend(quorate_lesson::condition_warnings(&decoded.scenario));
         warnings.dedup();
     }
     for decode_warning in warnings {

@@ -1,5 +1,6 @@
 //! `quorate run`: runs a scenario and reports a verdict for each property.
 
+mod expect;
 mod final_state;
 mod linearizability;
 mod summary;
@@ -7,7 +8,7 @@ mod summary;
 use clap::Args;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, Meta, NodeId, Tick, phrase, text, tr};
-use quorate_lesson::{Condition, Goal};
+use quorate_lesson::Goal;
 use quorate_scenario::Scenario;
 use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
 use serde::{Serialize, Serializer};
@@ -23,6 +24,7 @@ use crate::narrate::{EventSelection, Narrator, format_action};
 use crate::out::warning;
 use crate::progress::Progress;
 use crate::{CliError, Status, counts, input, interrupt, style};
+use expect::{Expectation, ExpectedCondition};
 use final_state::RequestCounts;
 use linearizability::LinearizabilityReport;
 use summary::has_occurred;
@@ -208,15 +210,6 @@ struct IneffectiveAction {
     why: String,
 }
 
-#[derive(Clone, Serialize)]
-struct ExpectedCondition {
-    condition: String,
-    reached: Option<Tick>,
-    /// True if the condition depends on a property that was not checked.
-    #[serde(skip_serializing_if = "is_false")]
-    unknown: bool,
-}
-
 pub(super) fn run(
     options: &Options,
     globals: &GlobalOptions,
@@ -226,12 +219,8 @@ pub(super) fn run(
     if let Some(format) = options.format {
         return export(scenario, format, options, globals, out);
     }
-    let mut condition = options
-        .expect
-        .as_deref()
-        .map(|text| parse_expected_condition(text, &scenario))
-        .transpose()?;
-    if condition.is_some() {
+    let goal = options.expect.as_deref().map(|text| expect::parse(text, &scenario)).transpose()?;
+    if goal.is_some() {
         scenario = input::require_single_run(scenario)?;
     }
     let (first, second) = scenario.split_runs();
@@ -253,8 +242,7 @@ pub(super) fn run(
                 .for_each(|it| out.paragraph(style::HEADING, it));
             out.print(&narrator.header());
         }
-        let (outcome, report) =
-            simulate(&scenario, narrator, condition.take(), options, globals, out);
+        let (outcome, report) = simulate(&scenario, narrator, goal.as_ref(), options, globals, out);
         runs.push(CompletedRun { scenario, outcome, report, label });
     }
     let status = runs.iter().map(CompletedRun::status).fold(Status::Success, more_severe);
@@ -343,21 +331,6 @@ fn export(
     Ok(status(&write(&scenario, format, SvgOptions::DEFAULT, globals.language, out)))
 }
 
-/// Parses the `--expect` condition.
-fn parse_expected_condition(
-    text: &str,
-    scenario: &Scenario,
-) -> Result<(Goal, ExpectedCondition), CliError> {
-    let goal = Goal::parse(text, &scenario.setup)
-        .map_err(|error| CliError::from_problem(&error.problem, &error.clause).at("--expect"))?;
-    // A condition that specifies only a time does not depend on any event, so evaluate it here.
-    let end = end_time(scenario).tick;
-    let condition = Condition::parse(text, &scenario.setup).ok();
-    let reached =
-        condition.and_then(|it| it.time()).map(|(time, _)| time).filter(|time| *time <= end);
-    Ok((goal, ExpectedCondition { condition: text.to_owned(), reached, unknown: false }))
-}
-
 /// For each protocol, returns a bit mask of the message kinds to hide. Each of `names` must be a
 /// message kind in at least one of the protocols.
 fn hidden_kinds(names: &[String], metas: &[&'static Meta]) -> Result<Vec<u64>, CliError> {
@@ -381,14 +354,13 @@ fn hidden_kinds(names: &[String], metas: &[&'static Meta]) -> Result<Vec<u64>, C
 fn simulate(
     scenario: &Scenario,
     mut narrator: Option<Narrator>,
-    expected: Option<(Goal, ExpectedCondition)>,
+    goal: Option<&Goal>,
     options: &Options,
     globals: &GlobalOptions,
     out: &mut Out,
 ) -> (RunOutcome, RunReport) {
     let meta = scenario.setup.protocol.meta();
-    let (goal, mut expected) = expected.unzip();
-    let mut monitor = goal.as_ref().map(Goal::monitor);
+    let mut expectation = goal.map(|goal| Expectation::new(goal, scenario));
     let mut without_effect = Vec::new();
     let has_trace = narrator.is_some();
     let detail = if has_trace || goal.is_some() { Detail::All } else { Detail::Actions };
@@ -396,8 +368,8 @@ fn simulate(
         Progress::new(globals, phrase!("ms"), Some(end_time(scenario).tick / MILLISECOND));
     let mut on_event = |event: Event, world: &World| {
         without_effect.extend(ineffective_action(&event, meta, globals.language));
-        if let Some(monitor) = &mut monitor {
-            monitor.observe(world, &event);
+        if let Some(expectation) = &mut expectation {
+            expectation.follow(world);
         }
         if let Some(line) = narrator.as_mut().and_then(|narrator| narrator.line(&event, world)) {
             progress.print(out, |out| out.print(&line));
@@ -407,12 +379,8 @@ fn simulate(
     };
     let outcome = drive(scenario, detail, &mut on_event, &interrupt::is_requested);
     drop(progress);
-    if let (Some(monitor), Some(expected)) = (&mut monitor, &mut expected) {
-        monitor.advance_to(&outcome.world, outcome.world.now());
-        let reached = expected.reached.or(monitor.reached());
-        expected.unknown = goal.iter().any(|it| it.not_checked(&outcome.world, reached).is_some());
-        expected.reached = reached.filter(|_| !expected.unknown);
-    }
+    let expected = expectation.zip(options.expect.as_deref());
+    let expected = expected.map(|(expectation, text)| expectation.finish(text, &outcome));
     // With `--until`, later actions are skipped on purpose, so do not report them.
     if options.until.is_none() {
         without_effect.extend(scenario.actions_after_end().iter().map(|skipped_action| {

@@ -36,7 +36,7 @@ impl World {
             if no_op_reason.is_none() {
                 self.note_action(action);
             }
-            self.apply(action, record);
+            self.apply_and_record(action, record);
             if let Action::AdminCommand { node, .. } = action
                 && self.nodes.process(*node).node.refusal().is_some()
             {
@@ -106,7 +106,7 @@ impl World {
         error.or_else(|| node.map(|node| text!("The cluster has no node {node}")))
     }
 
-    fn apply(&mut self, action: &Action, record: &mut Record) {
+    pub(crate) fn apply(&mut self, action: &Action, record: &mut Record) {
         match action {
             Action::Request { client, to, operation } => {
                 let to = to.map_or(RequestTarget::Leader, RequestTarget::Only);

@@ -54,6 +54,7 @@
 mod action;
 mod apply_action;
 mod assumptions;
+mod availability;
 mod client;
 mod clock;
 mod crash;
@@ -99,6 +100,7 @@ pub use action::{
     Targets, Timestamp,
 };
 pub use assumptions::BrokenAssumption;
+pub use availability::{Availability, AvailabilityChange};
 pub use client::{Client, ClientOperation};
 pub use clock::Clock;
 pub use faults::{FaultIntensity, SAFETY_PHASE, Trial, generate_trial};

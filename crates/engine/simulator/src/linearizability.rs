@@ -81,6 +81,11 @@ impl HistoryCheck {
 }
 
 impl World {
+    /// True if every response so far has been checked against the promise of linearizability.
+    pub fn is_checking_history(&self) -> bool {
+        self.checker.as_ref().is_some_and(|checker| checker.client_history.online.is_some())
+    }
+
     /// Weakens the promise, or exempts the history from all checks, if the action calls for it.
     pub(crate) fn update_history_promise(&mut self, action: &Action) {
         let protocol = self.setup().protocol;

@@ -394,6 +394,21 @@ impl World {
         self.checker.as_ref().is_some_and(|checker| tick > checker.next_check)
     }
 
+    /// The time at which the property with this index will be violated by missing its deadline,
+    /// if no event occurs before `idle_until`.
+    pub fn upcoming_violation(&self, property: usize, idle_until: Tick) -> Option<Tick> {
+        if !self.may_be_overdue(idle_until)
+            || self.verdicts().get(property)?.status == PropertyStatus::Violated
+        {
+            return None;
+        }
+        // A deadline may be excused when it expires, so let it expire in a copy.
+        let mut later = self.clone();
+        later.wait_until(idle_until);
+        let site = later.verdicts().get(property)?.site?;
+        site.is_missed_deadline.then_some(site.timestamp.tick)
+    }
+
     #[cold]
     fn check_deadlines_before(&mut self, tick: Tick) {
         let next_check = loop {

@@ -2,12 +2,14 @@
 //! messages sent.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use quorate_core::{
     Delivery, NodeId, RuleFired, RuleLogging, StableHash, Status, Summary, Text, Tick, TimerCode,
 };
 
 use crate::action::{Action, MessageId, Timestamp};
+use crate::availability::AvailabilityChange;
 use crate::kernel::Kernel;
 use crate::network::flight::Packet;
 
@@ -41,6 +43,8 @@ pub struct Event {
     pub violations: Vec<(usize, Text)>,
     /// The node's state after the event. Recorded at [`Detail::Steps`] and above.
     pub after: Option<NodeSnapshot>,
+    /// What an action did to the nodes and links. Recorded at [`Detail::Steps`] and above.
+    pub availability: Option<Rc<AvailabilityChange>>,
 }
 
 /// A node's state immediately after an event.
@@ -270,6 +274,7 @@ impl Event {
             rejection: None,
             violations: Vec::new(),
             after: None,
+            availability: None,
         }
     }
 

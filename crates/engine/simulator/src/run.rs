@@ -114,7 +114,7 @@ impl Run {
     }
 
     /// Advances time to `tick`. The caller must ensure that no event is due earlier.
-    pub(crate) fn wait_until(&mut self, tick: Tick) {
+    pub fn wait_until(&mut self, tick: Tick) {
         self.world.wait_until(tick);
     }
 

@@ -1,5 +1,6 @@
 //! The assignment definition, including its answer key.
 
+use quorate_lesson::condition_warnings;
 use quorate_scenario::{ParseWarning, decode};
 use serde::{Deserialize, Serialize};
 
@@ -143,7 +144,9 @@ impl Content {
         let (Self::Lesson { source } | Self::Exercise { source, .. }) = self else {
             return Vec::new();
         };
-        decode(source, catalog.library.protocols).map(|it| it.warnings).unwrap_or_default()
+        let Ok(mut decoded) = decode(source, catalog.library.protocols) else { return Vec::new() };
+        decoded.warnings.extend(condition_warnings(&decoded.scenario));
+        decoded.warnings
     }
 
     /// True if the content is built into Quorate, which means that its answers are public.

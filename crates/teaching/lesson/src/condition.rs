@@ -1,20 +1,19 @@
 //! Step conditions, which are parsed from text and evaluated after every event.
 
+mod action;
 mod cache;
 mod count;
 
 use std::fmt;
 
 use quorate_core::{
-    Argument, Holding, Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status,
-    Text, Tick, phrase, text,
+    Argument, Holding, Language, Linearizable, Meta, NodeId, Operation, OperationResult, Outcome,
+    Phrase, Text, Tick, phrase, text,
 };
 use quorate_scenario::{ErrorDetail, parse_action, parse_duration, verbs};
-use quorate_simulator::{
-    Action, Event, EventKind, Group, MessageFault, MessagePattern, NetworkChange, PropertyStatus,
-    Setup, World,
-};
+use quorate_simulator::{Action, Event, EventKind, PropertyStatus, Setup, World, property_id};
 
+use action::delays_link;
 pub(crate) use cache::NodeCache;
 pub use count::ClauseProgress;
 
@@ -41,7 +40,7 @@ enum Clause {
     /// The event triggered the rule with this ID. If a node is specified, the rule must have fired
     /// on that node.
     RuleFired(Option<NodeId>, &'static str),
-    /// This action or an equivalent action was applied.
+    /// This action was applied, or another action completed its effect.
     ActionApplied(Action),
     /// An action delayed messages between these two endpoints, in either direction.
     LinkDelayed(NodeId, NodeId),
@@ -61,7 +60,7 @@ enum Clause {
     ResponseCount(NodeId, usize),
     /// A client's latest request returned this value. `None` stands for nil.
     ClientResult(NodeId, Option<i64>),
-    /// The property at this index is violated.
+    /// The property at this index of [`World::verdicts`] is violated.
     Violated(usize),
     /// The simulation has reached this time. If a node is specified, it is highlighted.
     TimeReached(Tick, Option<NodeId>),
@@ -128,13 +127,32 @@ impl Condition {
     ) -> Option<Vec<NodeId>> {
         let mut all = Vec::new();
         for clause in &self.clauses {
-            for node in clause.matching_nodes(world, event, cache)? {
+            let nodes = match clause.matching_nodes(world, event, cache) {
+                Some(nodes) => nodes,
+                // Of several actions, the others may have taken effect earlier.
+                None if self.matches_action(event) && clause.is_in_effect(world) => continue,
+                None => return None,
+            };
+            for node in nodes {
                 if !all.contains(&node) {
                     all.push(node);
                 }
             }
         }
         Some(all)
+    }
+
+    /// True if the event matches one of the condition's action clauses.
+    pub(crate) fn matches_action(&self, event: &Event) -> bool {
+        self.clauses.iter().any(|clause| match clause {
+            Clause::ActionApplied(expected) => action::is_match(expected, event),
+            _ => false,
+        })
+    }
+
+    /// True if the condition consists of actions whose effects hold.
+    pub(crate) fn is_in_effect(&self, world: &World) -> bool {
+        self.clauses.iter().all(|clause| clause.is_in_effect(world))
     }
 
     /// Returns the action if the condition is a single action clause.
@@ -177,12 +195,7 @@ impl Clause {
         let no_number = || invalid(text!("end it with a number"));
         let no_operation = || invalid(text!("end it with an operation such as SET x 3"));
         match (selector, rest) {
-            (_, ["violated"]) => {
-                let ids = || setup.protocol.properties().iter().map(|it| it.id);
-                let position = ids().position(|id| id == *first);
-                let unknown = || unknown_name_error(phrase!("property"), first, &mut ids());
-                position.map(Self::Violated).ok_or_else(unknown)
-            }
+            (_, ["violated"]) => Self::violated(first, setup),
             (Some(NodeSelector::Node(client)), ["told", value]) if client.is_client() => {
                 let value = (*value != "nothing").then(|| value.parse()).transpose();
                 let help = text!("specify a number or “nothing” after “told”");
@@ -225,12 +238,27 @@ impl Clause {
                 // If the first word is followed by node names, it is probably a misspelled action
                 // verb, so report the action parser's error and suggestion.
                 let has_nodes = rest.first().is_some_and(|it| it.starts_with(char::is_uppercase));
-                if selector.is_some() || has_nodes || verbs().any(|verb| verb == *first) {
+                if *first == "second" {
+                    invalid(text!("“second” can only start the “when” of a step in a comparison"))
+                } else if selector.is_some() || has_nodes || verbs().any(|verb| verb == *first) {
                     ConditionError::new(error.problem, &error.found)
                 } else {
                     invalid(clause_help(setup))
                 }
             }),
+        }
+    }
+
+    fn violated(name: &str, setup: &Setup) -> Result<Self, ConditionError> {
+        let properties = setup.protocol.properties();
+        // The verdict on the client history follows those of the protocol's own properties.
+        let checks_history =
+            setup.protocol.linearizable(&setup.parameters) != Linearizable::Nothing;
+        let count = properties.len() + usize::from(checks_history);
+        let ids = || (0..count).map(|index| property_id(properties, index));
+        match ids().position(|id| id == name) {
+            Some(index) => Ok(Self::Violated(index)),
+            None => Err(unknown_name_error(phrase!("property"), name, &mut ids())),
         }
     }
 
@@ -279,6 +307,11 @@ impl Clause {
         Some(Self::HasOperation { selector, operation, holding })
     }
 
+    fn is_in_effect(&self, world: &World) -> bool {
+        let Self::ActionApplied(expected) = self else { return false };
+        action::is_in_effect(expected, &world.availability())
+    }
+
     fn matching_nodes(
         &self,
         world: &World,
@@ -292,10 +325,8 @@ impl Clause {
                 let fired = event.rules.iter().any(|fired| fired.rule.id == *rule);
                 fired.then(|| vec![location])
             }
-            Self::ActionApplied(action) => {
-                let EventKind::Action(applied) = &event.kind else { return None };
-                has_same_effect(action, applied, world)
-                    .then(|| event.location.into_iter().collect())
+            Self::ActionApplied(expected) => {
+                action::is_match(expected, event).then(|| event.location.into_iter().collect())
             }
             Self::LinkDelayed(left, right) => {
                 let EventKind::Action(applied) = &event.kind else { return None };
@@ -415,50 +446,4 @@ fn rule(name: &str, meta: &Meta) -> Option<&'static str> {
 
 fn role(name: &str, meta: &Meta) -> Option<&'static str> {
     meta.roles.iter().find(|role| role.id == name).map(|role| role.id)
-}
-
-/// True if the applied action has the same effect as the expected action. For example, the same
-/// partition can be created by cutting the links all at once or one at a time.
-fn has_same_effect(expected: &Action, applied: &Action, world: &World) -> bool {
-    let all_are = |group: &Group, status: Status| {
-        let processes = world.processes();
-        group
-            .iter()
-            .all(|node| processes.get(node.index()).is_some_and(|process| process.status == status))
-    };
-    match (expected, applied) {
-        _ if expected == applied => true,
-        (Action::Crash(group), Action::Crash(_) | Action::CrashLeader) => {
-            all_are(group, Status::Crashed)
-        }
-        (Action::Start(group), Action::Start(_)) => all_are(group, Status::Up),
-        (Action::Cut { left, right, one_way }, Action::Cut { .. } | Action::Partition(_)) => {
-            let is_cut = |from, to| world.is_cut(from, to) && (*one_way || world.is_cut(to, from));
-            left.iter().all(|left| right.iter().all(|right| is_cut(left, right)))
-        }
-        (Action::HealAll, Action::Heal { .. }) => !world.has_cuts(),
-        _ => false,
-    }
-}
-
-/// True if the action can delay a message from `from` to `to`, by any amount.
-fn delays_link(action: &Action, from: NodeId, to: NodeId) -> bool {
-    // In a message pattern, an empty group matches every node.
-    let includes = |group: &Group, node: NodeId| group.is_empty() || group.contains(node);
-    let selects =
-        |pattern: &MessagePattern| includes(&pattern.from, from) && includes(&pattern.to, to);
-    match action {
-        Action::Delay { left, right, delay: Some(_) } => {
-            (left.contains(from) && right.contains(to))
-                || (left.contains(to) && right.contains(from))
-        }
-        Action::DelayMessage(message, _) => (message.from, message.to) == (from, to),
-        Action::FaultMatching(MessageFault::Delay(_), selector) => selects(&selector.pattern),
-        Action::AddRule(rule) => {
-            matches!(rule.fault, MessageFault::Delay(_)) && selects(&rule.pattern)
-        }
-        Action::SetNetwork(NetworkChange::Delay(..) | NetworkChange::Tail(_))
-        | Action::SetManual(true) => true,
-        _ => false,
-    }
 }

@@ -3,7 +3,7 @@
 use quorate_core::staging::{Highlight, Staging};
 use quorate_core::{NodeId, Tick, phrase, text};
 use quorate_scenario::{ErrorDetail, Scenario};
-use quorate_simulator::{Action, Event, Timestamp, World};
+use quorate_simulator::{Action, Event, Setup, Timestamp, World};
 
 use crate::condition::{Condition, ConditionError};
 use crate::content::{LessonContent, LessonPrompt, LessonStep, LessonText, Task};
@@ -60,6 +60,17 @@ pub struct TriggeredStep {
 /// The prefix that makes a condition apply to the second run.
 const SECOND_RUN_PREFIX: &str = "second ";
 
+/// Returns the run that a step's condition refers to, and the condition without its prefix.
+pub(crate) fn select_run<'a>(
+    when: &'a str,
+    scenario: &'a Scenario,
+) -> (RunSide, &'a Setup, &'a str) {
+    match (when.strip_prefix(SECOND_RUN_PREFIX), &scenario.second_run) {
+        (Some(when), Some(second_run)) => (RunSide::Second, &second_run.setup, when),
+        _ => (RunSide::First, &scenario.setup, when),
+    }
+}
+
 impl Trigger {
     /// Parses an action that the scenario must schedule at `earliest` or later.
     fn action(
@@ -80,11 +91,7 @@ impl Trigger {
     }
 
     fn parse(when: &str, scenario: &Scenario) -> Result<Self, ConditionError> {
-        let second_run = scenario.second_run.as_ref().map(|second_run| &second_run.setup);
-        let (side, setup, when) = match (when.strip_prefix(SECOND_RUN_PREFIX), second_run) {
-            (Some(when), Some(setup)) => (RunSide::Second, setup, when),
-            _ => (RunSide::First, &scenario.setup, when),
-        };
+        let (side, setup, when) = select_run(when, scenario);
         let condition = Condition::parse(when, setup)?;
         Ok(match condition.time() {
             Some((time, node)) => Self::Time(Timestamp::at(time), node),

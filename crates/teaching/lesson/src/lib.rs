@@ -33,6 +33,7 @@ mod player;
 mod staging;
 mod step_position;
 mod storyboard;
+mod warnings;
 
 pub use annotations::CHOICES_MAX;
 pub use condition::{ClauseProgress, Condition, ConditionError};
@@ -51,3 +52,4 @@ pub use player::{LessonPlayer, TimedStep};
 pub use staging::interned;
 pub use step_position::StepPosition;
 pub use storyboard::Storyboard;
+pub use warnings::{condition_warning, condition_warnings};

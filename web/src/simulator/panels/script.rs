@@ -2,6 +2,7 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, phrase, tr};
+use quorate_lesson::condition_warnings;
 use quorate_player::{Command, Mode, Player};
 use quorate_scenario::{
     Decoded, ParseWarning, Position, Scenario, ScenarioError, decode, readable_script,
@@ -228,6 +229,7 @@ impl Editor {
                 warnings.extend(scenario.warning_for_actions_after_end());
                 warnings.extend(scenario.warning_for_cluster_size());
                 warnings.extend(scenario.input_warnings());
+                warnings.extend(condition_warnings(&scenario));
                 let has_warnings = !warnings.is_empty();
                 let (text, run_fingerprint) = (Some(text), fingerprint(&scenario));
                 let applied_draft =

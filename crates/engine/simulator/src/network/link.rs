@@ -1,5 +1,7 @@
 //! Directed links: message counters, cuts, delays and routing.
 
+use std::rc::Rc;
+
 use quorate_core::random::{Purpose, between};
 use quorate_core::{NodeId, Ratio, SortedMap, SortedSet, Tick};
 
@@ -33,15 +35,31 @@ struct SenderState {
     last_arrival: SortedMap<NodeId, Tick>,
 }
 
+/// The directed links that are cut. Clones share their storage, because recorded events keep them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Cuts {
+    /// Individually cut links.
+    single: Rc<SortedSet<(NodeId, NodeId)>>,
+    /// Cuts that are too large to store per link.
+    partitions: Partitions,
+}
+
+impl Cuts {
+    pub(crate) fn contains(&self, from: NodeId, to: NodeId) -> bool {
+        self.partitions.is_cut(from, to).unwrap_or_else(|| self.single.contains(&(from, to)))
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.single.is_empty() && self.partitions.is_empty()
+    }
+}
+
 /// All directed links.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
     rows: SharedItems<SenderState>,
     nodes: usize,
-    /// Individually cut links.
-    cut: SortedSet<(NodeId, NodeId)>,
-    /// Cuts that are too large to store per link.
-    partitions: Partitions,
+    pub(crate) cuts: Cuts,
     /// Per-link overrides of the minimum and maximum delay.
     delays: SortedMap<(NodeId, NodeId), (Tick, Tick)>,
     /// Per-link overrides of the loss rate.
@@ -71,8 +89,7 @@ impl Links {
                 participants,
             ),
             nodes,
-            cut: SortedSet::new(),
-            partitions: Partitions::default(),
+            cuts: Cuts::default(),
             delays: SortedMap::new(),
             losses: SortedMap::new(),
             longest_tail_delay: None,
@@ -80,7 +97,7 @@ impl Links {
     }
 
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.partitions.is_cut(from, to).unwrap_or_else(|| self.cut.contains(&(from, to)))
+        self.cuts.contains(from, to)
     }
 
     /// True if neither direction of the link is cut.
@@ -116,18 +133,18 @@ impl Links {
     }
 
     pub(crate) fn any_cut(&self) -> bool {
-        !self.cut.is_empty() || !self.partitions.is_empty()
+        !self.cuts.is_empty()
     }
 
     /// Iterates over all cut links. There may be millions in a large cluster.
     pub(crate) fn cut_links(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
-        let is_partitioned = !self.partitions.is_empty();
+        let is_partitioned = !self.cuts.partitions.is_empty();
         let partitioned = if is_partitioned { self.rows.len() } else { 0 };
         let pairs =
             (0..partitioned).flat_map(move |from| (0..partitioned).map(move |to| (from, to)));
         let pairs = pairs.map(|(from, to)| (self.participant(from), self.participant(to)));
         let partitioned = pairs.filter(|(from, to)| from != to && self.is_cut(*from, *to));
-        self.cut.iter().copied().filter(move |_| !is_partitioned).chain(partitioned)
+        self.cuts.single.iter().copied().filter(move |_| !is_partitioned).chain(partitioned)
     }
 
     /// Records that the links between two groups were cut or healed, as a single entry in
@@ -141,17 +158,16 @@ impl Links {
         cut: bool,
     ) -> bool {
         let is_large = left.len().saturating_mul(right.len()) > SINGLE_CUTS_MAX;
-        if !is_large && self.partitions.is_empty() {
+        if !is_large && self.cuts.partitions.is_empty() {
             return false;
         }
-        self.partitions.apply(left, right, one_way, cut);
+        self.cuts.partitions.apply(left, right, one_way, cut);
         true
     }
 
     /// Heals all links.
     pub(crate) fn heal_all(&mut self) {
-        self.partitions = Partitions::default();
-        self.cut = SortedSet::new();
+        self.cuts = Cuts::default();
     }
 
     /// The longest delay that a new message can have on any link, apart from tail latency.
@@ -161,14 +177,15 @@ impl Links {
 
     /// Cuts one directed link. Returns false if it was already cut.
     pub(crate) fn cut(&mut self, from: NodeId, to: NodeId) -> bool {
-        self.cut.insert((from, to))
+        Rc::make_mut(&mut self.cuts.single).insert((from, to))
     }
 
     /// Heals the links between two groups, in both directions.
     pub(crate) fn heal(&mut self, left: &Group, right: &Group) {
         self.partition(left, right, false, false);
         let is_between = |from, to| left.contains(from) && right.contains(to);
-        self.cut.retain(|(from, to)| !is_between(*from, *to) && !is_between(*to, *from));
+        Rc::make_mut(&mut self.cuts.single)
+            .retain(|(from, to)| !is_between(*from, *to) && !is_between(*to, *from));
     }
 
     /// Overrides the delay between two groups, in both directions. `None` restores the global

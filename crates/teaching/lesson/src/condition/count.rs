@@ -2,7 +2,7 @@
 
 use quorate_core::{Argument, Holding, Language, NodeId, RuleInfo, text};
 use quorate_scenario::describe_action;
-use quorate_simulator::{Event, Setup, World};
+use quorate_simulator::{Event, Setup, World, property_id};
 
 use super::{Clause, Condition, NodeCache, NodeSelector};
 
@@ -66,6 +66,24 @@ impl Condition {
         ClauseProgress { found: nodes.len(), needed, nodes }
     }
 
+    /// How often the condition occurs in an event. One handler can fire a rule several times.
+    pub(crate) fn occurrences(&self, world: &World, event: &Event) -> usize {
+        if self.matching_nodes(world, event).is_none() {
+            return 0;
+        }
+        match *self.clauses {
+            [Clause::RuleFired(_, id)] => {
+                event.rules.iter().filter(|fired| fired.rule.id == id).count()
+            }
+            _ => 1,
+        }
+    }
+
+    /// True if the condition is about the responses that a client receives.
+    pub(crate) fn is_about_responses(&self) -> bool {
+        matches!(*self.clauses, [Clause::ResponseCount(..) | Clause::ClientResult(..)])
+    }
+
     /// The index of the property that the condition requires to be violated, if any.
     pub(crate) fn violated_property(&self) -> Option<usize> {
         if let [Clause::Violated(index)] = *self.clauses { Some(index) } else { None }
@@ -121,7 +139,7 @@ impl Condition {
             Clause::Violated(position) => {
                 text!(
                     "{property} is violated",
-                    property = setup.protocol.properties().get(position)?.id
+                    property = property_id(setup.protocol.properties(), position)
                 )
             }
             Clause::TimeReached(time, _) => {

@@ -4,7 +4,7 @@
 //! even through the work budget.
 
 use quorate_core::Tick;
-use quorate_simulator::{Detail, Record, World};
+use quorate_simulator::World;
 
 use super::coroutine::run_to_completion;
 use super::goal::{Goal, GoalMonitor};
@@ -82,27 +82,19 @@ impl Exercise {
         let goal = self.goal.monitor();
         let mut lookout = Lookout { goal, conditions: &conditions, stage: 0, monitors: Vec::new() };
         lookout.goal.observe_state(run.world());
-        let mut record = Record::new(Detail::All);
+        lookout.follow_stage(run.world());
         // The judgment's event count bounds the work, even if time does not advance.
-        while run.world().events() < judgment.world.events() {
-            let next = run.next_tick()?;
-            lookout.goal.advance_to(run.world(), next);
-            lookout.follow_stage(run.world());
-            if lookout.reached().is_some() {
-                break;
-            }
-            run.step(&mut record);
-            for event in record.events.drain(..) {
-                lookout.goal.observe(run.world(), &event);
-                // The event that completes a stage is no dead end, and is not part of the next.
-                if !lookout.follow_stage(run.world()) {
-                    for (_, monitor) in &mut lookout.monitors {
-                        monitor.observe(run.world(), &event);
-                    }
+        while lookout.reached().is_none()
+            && run.world().events() < judgment.world.events()
+            && lookout.goal.step(&mut run, judgment.world.now())
+        {
+            // The event that completes a stage is no dead end, and is not part of the next.
+            if !lookout.follow_stage(run.world())
+                && let Some(event) = lookout.goal.latest_event()
+            {
+                for (_, monitor) in &mut lookout.monitors {
+                    monitor.observe(run.world(), event);
                 }
-            }
-            if lookout.reached().is_some() {
-                break;
             }
             self.yield_if_custom().await;
         }

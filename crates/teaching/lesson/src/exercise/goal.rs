@@ -2,7 +2,9 @@
 
 use quorate_core::{Argument, Language, Phrase, PropertyKind, Text, Tick, phrase, text, tr};
 use quorate_scenario::{ErrorDetail, parse_duration};
-use quorate_simulator::{Event, EventKind, PropertyStatus, Setup, World};
+use quorate_simulator::{
+    Detail, Event, EventKind, PropertyStatus, Record, Run, Setup, World, property_id,
+};
 
 use crate::condition::{ClauseProgress, Condition, ConditionError, NodeCache};
 
@@ -82,11 +84,33 @@ impl Goal {
                 Predicate::Holds(it) | Predicate::Times(it, _) => it.violated_property()?,
                 Predicate::Reached(index) => *index,
             };
-            let verdict = world.verdicts().get(index)?;
+            // The client history has a verdict only once it violates linearizability.
+            let Some(verdict) = world.verdicts().get(index) else {
+                if world.is_checking_history() {
+                    return None;
+                }
+                let reason = text!(
+                    "the run violated another property first, started from an initial state, or \
+                     had too many concurrent requests"
+                );
+                return Some((property_id(world.setup().protocol.properties(), index), reason));
+            };
             let reason = verdict.status.not_checked_reason()?;
             let is_relevant = verdict.site?.timestamp.tick <= reached_at.unwrap_or(Tick::MAX);
             is_relevant.then_some((verdict.property.id, reason))
         })
+    }
+
+    /// The text of the first clause about a client's responses.
+    pub(crate) fn response_clause(&self) -> Option<&str> {
+        for term in self.phases.iter().flat_map(|phase| &phase.terms) {
+            if let Predicate::Holds(condition) = &term.predicate
+                && condition.is_about_responses()
+            {
+                return Some(&term.text);
+            }
+        }
+        None
     }
 
     /// Returns the labels of all clauses, in order.
@@ -123,6 +147,8 @@ impl Goal {
             progress: Progress::default(),
             reached: None,
             cache: NodeCache::default(),
+            record: Record::new(Detail::All),
+            event_time: None,
         }
     }
 }
@@ -193,17 +219,45 @@ impl Term {
         Ok(Self { text: text.to_owned(), predicate, is_negated: negated.is_some() })
     }
 
+    /// True if the event is an action that this term asks for.
+    fn requires_action(&self, event: &Event) -> bool {
+        match &self.predicate {
+            Predicate::Holds(condition) | Predicate::Times(condition, _) => {
+                !self.is_negated && condition.matches_action(event)
+            }
+            Predicate::Reached(_) => false,
+        }
+    }
+
+    /// The future time at which this term changes if no event occurs before `idle_until`.
+    fn next_change(&self, world: &World, idle_until: Tick) -> Option<Tick> {
+        let Predicate::Holds(condition) = &self.predicate else { return None };
+        if let Some((time, _)) = condition.time() {
+            return (time > world.now()).then_some(time);
+        }
+        let time = world.upcoming_violation(condition.violated_property()?, idle_until)?;
+        Some(time.max(world.now() + 1))
+    }
+
+    /// `is_required_action` tells whether any term of the phase asks for this event. The phase's
+    /// other actions may then have taken effect earlier.
     fn count(
         &self,
         world: &World,
         event: &Event,
         cache: &mut NodeCache,
         occurrences: &mut usize,
+        is_required_action: bool,
     ) -> ClauseProgress {
         let count = match &self.predicate {
+            Predicate::Holds(condition)
+                if is_required_action && !self.is_negated && condition.is_in_effect(world) =>
+            {
+                ClauseProgress::from_bool(true)
+            }
             Predicate::Holds(condition) => condition.count(world, event, cache),
             Predicate::Times(condition, needed) => {
-                *occurrences += condition.count(world, event, cache).found;
+                *occurrences += condition.occurrences(world, event);
                 ClauseProgress::new(*occurrences, *needed)
             }
             Predicate::Reached(position) => {
@@ -238,7 +292,7 @@ impl Term {
     }
 }
 
-/// Tracks progress toward a goal during a run.
+/// Advances a run and tracks its progress toward a goal, for exercises and for `--expect`.
 pub struct GoalMonitor<'a> {
     /// The current and remaining phases.
     phases: &'a [Phase],
@@ -248,6 +302,9 @@ pub struct GoalMonitor<'a> {
     progress: Progress,
     reached: Option<Tick>,
     cache: NodeCache,
+    /// The events of the latest step.
+    record: Record,
+    event_time: Option<Tick>,
 }
 
 impl GoalMonitor<'_> {
@@ -273,12 +330,67 @@ impl GoalMonitor<'_> {
         self.cache.cost()
     }
 
-    /// Updates the progress immediately after an event.
+    /// The event of the latest step, or `None` if only time passed.
+    pub(super) fn latest_event(&self) -> Option<&Event> {
+        self.record.events.back()
+    }
+
+    /// The time of the latest event that was due, even if a paused node deferred it.
+    pub(super) const fn event_time(&self) -> Option<Tick> {
+        self.event_time
+    }
+
+    /// Boots the nodes of a new run. These events count, but the states between them do not,
+    /// because all nodes boot at the same instant.
+    pub fn boot(&mut self, run: &mut Run) {
+        while run.world().is_booting() && run.step(&mut self.record) {}
+        self.observe_record(run.world());
+    }
+
+    /// Advances the run to its next event, or to an earlier time at which the progress can change.
+    /// Returns false if the goal was already reached, or nothing is left up to and including
+    /// `until`.
+    pub fn step(&mut self, run: &mut Run, until: Tick) -> bool {
+        self.record.events.clear();
+        let Some(phase) = self.phases.first() else { return false };
+        let next_event = run.next_tick().filter(|next| *next <= until);
+        let idle_until = next_event.unwrap_or(until);
+        let changes =
+            phase.terms.iter().filter_map(|term| term.next_change(run.world(), idle_until));
+        match changes.chain(self.progress.phase_end).min() {
+            // A time is reached before the events at that time occur.
+            Some(time) if time <= idle_until => {
+                run.wait_until(time);
+                self.observe_state(run.world());
+            }
+            _ if next_event.is_some() => {
+                run.step(&mut self.record);
+                self.event_time = next_event;
+                self.observe_record(run.world());
+            }
+            _ => {
+                run.wait_until(until);
+                return false;
+            }
+        }
+        true
+    }
+
+    fn observe_record(&mut self, world: &World) {
+        let events = std::mem::take(&mut self.record.events);
+        for event in &events {
+            self.observe(world, event);
+        }
+        self.record.events = events;
+    }
+
+    /// Updates the progress immediately after an event. Unlike [`Self::step`], this misses what
+    /// changed since the previous event only because time passed.
     pub fn observe(&mut self, world: &World, event: &Event) {
         self.cache.invalidate(world, event);
-        self.advance_to(world, world.now());
-        self.count(world, event, world.now());
-        self.advance_to(world, world.now());
+        self.complete_phases(world);
+        self.count(world, event);
+        self.complete_phases(world);
     }
 
     /// Updates the progress between events.
@@ -286,37 +398,38 @@ impl GoalMonitor<'_> {
         self.observe(world, &placeholder_event(world));
     }
 
-    /// Completes the phases whose duration has elapsed by `tick`.
-    pub fn advance_to(&mut self, world: &World, tick: Tick) {
-        while let Some(due) = self.progress.phase_end.take_if(|due| *due <= tick) {
+    /// Completes the phases whose duration has elapsed.
+    fn complete_phases(&mut self, world: &World) {
+        while let Some(due) = self.progress.phase_end.take_if(|due| *due <= world.now()) {
             self.phases = self.phases.get(1..).unwrap_or_default();
             self.progress.finished_clauses = self.progress.counts.len();
             self.occurrences.clear();
             self.reached = self.phases.is_empty().then_some(due);
             // The same event must not count toward two phases, so evaluate the next phase with a
             // placeholder event.
-            self.count(world, &placeholder_event(world), due.max(world.now()));
+            self.count(world, &placeholder_event(world));
         }
     }
 
-    fn count(&mut self, world: &World, event: &Event, now: Tick) {
+    fn count(&mut self, world: &World, event: &Event) {
         let Some(phase) = self.phases.first() else { return };
         let cache = &mut self.cache;
         cache.invalidate(world, event);
         let Progress { counts, finished_clauses, phase_end } = &mut self.progress;
         self.occurrences.resize(phase.terms.len(), 0);
         counts.truncate(*finished_clauses);
-        let terms = phase.terms.iter().zip(&mut self.occurrences);
-        counts
-            .extend(terms.map(|(term, occurrences)| term.count(world, event, cache, occurrences)));
+        let is_required_action = phase.terms.iter().any(|term| term.requires_action(event));
+        for (term, occurrences) in phase.terms.iter().zip(&mut self.occurrences) {
+            counts.push(term.count(world, event, cache, occurrences, is_required_action));
+        }
         let holds = counts.iter().all(ClauseProgress::is_met);
-        *phase_end = holds.then(|| phase_end.unwrap_or(now.saturating_add(phase.duration)));
+        *phase_end = holds.then(|| phase_end.unwrap_or(world.now().saturating_add(phase.duration)));
         // A negated event clause is false only at the instant of the matching event. It then holds
         // again, even if no further event occurs.
         let mut term_counts = phase.terms.iter().zip(counts.iter().skip(*finished_clauses));
         let is_interrupted = term_counts.any(|(term, count)| term.is_negated && !count.is_met());
         if is_interrupted && phase.duration > 0 && event.number > 0 {
-            self.count(world, &placeholder_event(world), now);
+            self.count(world, &placeholder_event(world));
         }
     }
 }
@@ -341,5 +454,6 @@ fn placeholder_event(world: &World) -> Event {
         rejection: None,
         violations: Vec::new(),
         after: None,
+        availability: None,
     }
 }

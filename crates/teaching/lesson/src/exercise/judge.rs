@@ -5,7 +5,7 @@ use quorate_core::{Argument, Bugs, Language, PropertyKind, Text, Tick, phrase, t
 use quorate_scenario::limits::{NODES_MAX, TIME_MAX};
 use quorate_scenario::{ErrorDetail, Scenario, SecondRun, describe_action, link};
 use quorate_simulator::{
-    Action, Detail, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp, World,
+    Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp, World,
 };
 
 use super::copies::Timing;
@@ -355,33 +355,23 @@ impl Exercise {
             simulation.max(monitor.entries_read() / ENTRIES_PER_WORK)
         };
         let mut is_within_budget = self.run_setup(&mut run, work / work_per_event).await;
-        let mut record = Record::new(Detail::All);
         let mut monitor = self.goal.monitor();
         monitor.observe_state(run.world());
         let mut progress_updates = vec![(run.world().now(), monitor.progress().clone())];
         let mut timings = Vec::new();
         let mut last_action = self.start;
-        while is_within_budget && monitor.reached().is_none() {
-            let next = run.next_tick().filter(|next| *next <= until);
-            let due = monitor.progress().phase_end.filter(|due| *due <= next.unwrap_or(until));
-            if let Some(due) = due {
-                monitor.advance_to(run.world(), due);
-            } else if next.is_some() {
-                let (applied, last_event) = (run.applied(), run.world().now());
-                run.step(&mut record);
-                if run.applied() > applied {
-                    timings.push(Timing::classify(run.world().now(), last_action, last_event));
-                    last_action = run.world().now();
-                }
-                record.events.drain(..).for_each(|event| monitor.observe(run.world(), &event));
-            } else {
-                // Advance the clock so that the rejection message shows the run's end time.
-                run.run_until(Timestamp::at(until), 0, &mut record);
-                break;
+        let mut last_event = run.world().now();
+        let mut applied = run.applied();
+        while is_within_budget && monitor.step(&mut run, until) {
+            let now = run.world().now();
+            if run.applied() > applied {
+                applied = run.applied();
+                timings.push(Timing::classify(now, last_action, last_event));
+                last_action = now;
             }
+            last_event = monitor.event_time().unwrap_or(last_event);
             if progress_updates.last().is_none_or(|(_, last)| last != monitor.progress()) {
-                progress_updates
-                    .push((due.unwrap_or(run.world().now()), monitor.progress().clone()));
+                progress_updates.push((now, monitor.progress().clone()));
             }
             is_within_budget = work_done(&run, &monitor) < work;
             self.yield_if_custom().await;

@@ -2,7 +2,7 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{Argument, text, tr};
-use quorate_lesson::{Exercise, LessonStep, Task};
+use quorate_lesson::{Exercise, LessonStep, Task, condition_warning};
 use quorate_player::Player;
 use quorate_scenario::Scenario;
 use yew::{Html, Properties, component, html, use_state_eq};
@@ -24,6 +24,11 @@ pub(super) fn Preview(PreviewProps { step }: &PreviewProps) -> Html {
     let sim = use_simulator();
     let selected_answer = use_state_eq(|| None);
     let run = Scenario { annotations: Vec::new(), ..sim.player(Player::scenario) };
+    let condition: &str = match &step.task {
+        Task::Goal(goal) => &goal.condition,
+        _ => step.when.as_str(),
+    };
+    let warning = condition_warning(condition, &run.setup);
     let dependencies = (run, step.at.tick, step.task.clone());
     let without_actions = use_sliced_memo(dependencies, async |(run, at, task)| {
         let Task::Goal(goal) = task else { return None };
@@ -33,6 +38,9 @@ pub(super) fn Preview(PreviewProps { step }: &PreviewProps) -> Html {
     });
     let controls = html! {
         <>
+            if let Some(warning) = &warning {
+                <p class="is-missing" role="status">{ warning.render(sim.language()) }</p>
+            }
             if let Task::Question(step_question) = &step.task {
                 { question_with_feedback(&sim, step_question, *selected_answer,
                     &selected_answer.setter().to_callback().reform(Some)) }

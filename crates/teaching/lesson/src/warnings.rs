@@ -1,0 +1,34 @@
+//! Warnings about conditions that are valid, but can never be true.
+
+use quorate_core::{Service, text};
+use quorate_scenario::{Keyword, ParseWarning, Position, Scenario};
+use quorate_simulator::Setup;
+
+use crate::exercise::Goal;
+use crate::lesson::select_run;
+
+/// Warns if a goal or condition waits for a response that the protocol never sends.
+pub fn condition_warning(condition: &str, setup: &Setup) -> Option<ParseWarning> {
+    if setup.protocol.meta().service != Service::FireAndForget {
+        return None;
+    }
+    Some(ParseWarning {
+        position: Position::EntireInput,
+        text: text!(
+            "this protocol never responds to clients, so “answered” and “told” see no response"
+        ),
+        found: Goal::parse(condition, setup).ok()?.response_clause()?.to_owned(),
+    })
+}
+
+/// Returns the warnings about a scenario's step conditions and goal.
+pub fn condition_warnings(scenario: &Scenario) -> Vec<ParseWarning> {
+    let mut warnings = Vec::new();
+    for annotation in &scenario.annotations {
+        if matches!(annotation.keyword, Keyword::When | Keyword::Goal) {
+            let (_, setup, condition) = select_run(&annotation.text, scenario);
+            warnings.extend(condition_warning(condition, setup));
+        }
+    }
+    warnings
+}
