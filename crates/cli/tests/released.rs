@@ -153,6 +153,27 @@ fn released_ids_ranges_and_defaults_are_preserved() {
     }
 }
 
+/// Up to 1.5.0, these topics listed event and command types as message kinds.
+#[test]
+fn released_message_kinds_that_never_existed_still_parse() {
+    for (topic, kinds) in [
+        ("causal-broadcast", "request arrive command deliver"),
+        ("chord", "join receive start"),
+        ("consistent-hashing", "add lookup"),
+        ("crdt-counter", "arrive"),
+        ("mutual-exclusion", "message3 start release arrive command"),
+        ("reliable-broadcast", "request command arrive deliver"),
+        ("ring-election", "elect start"),
+        ("snapshots", "message4 timer command receive"),
+        ("vector-clocks", "start"),
+    ] {
+        let each = |prefix| format!(" {kinds}").replace(' ', prefix);
+        let arguments =
+            format!("run 1.{topic}{}~1.end{}", each("~0.drop.next.A-B."), each(" --hide="));
+        assert_eq!(quorate(&arguments).status.code(), Some(0), "{arguments}");
+    }
+}
+
 /// The fixture contains a solution and a failed attempt for the early exercises and quizzes, and
 /// for one custom exercise. [`TABLES`] has the later exercises.
 #[test]

@@ -269,6 +269,37 @@ fn frozen_lease_causes_neither_a_pass_nor_an_alarm() {
 }
 
 #[test]
+fn a_doubtful_verdict_follows_its_warning() {
+    let code = r#"fn on_start() { set_timer("enter", 50); }
+        fn on_timer(name) { this.inside = true; }
+        fn invariant_exclusion(nodes, event) {
+            if event.type == "start" { return true; }
+            nodes.filter(|node| node.inside == true).len() <= 1
+        }"#;
+    let path = write_temp_file("skip-start.rhai", code);
+    for (command, status) in [
+        (&["run"][..], 0),
+        (&["sweep", "--seeds", "0..2"], 0),
+        (&["hunt", "--seeds", "0..2"], 3),
+        (&["explore"], 0),
+    ] {
+        let output = quorate(&[command, &[&path, "--quiet"]].concat());
+        let text = stdout(&output);
+        let warning = text.lines().nth_back(1).unwrap_or_default();
+        assert!(warning.starts_with("warning: line 3: ") && warning.contains("timer"), "{text}");
+        let output = quorate(&[command, &[&path, "--json"]].concat());
+        assert_eq!(output.status.code(), Some(status), "{command:?}");
+        let report = parse_json_output(&output, &["warnings"]);
+        assert_eq!(report["warnings"][0]["line"], 3);
+        assert_eq!(report["warnings"][0]["property"], "Exclusion");
+        if command[0] == "sweep" {
+            let shard = write_temp_file("skip-start.json", &report.to_string());
+            assert!(stdout(&quorate(&["merge", &shard])).contains(warning));
+        }
+    }
+}
+
+#[test]
 fn explore_does_not_decide_timed_properties_in_rhai() {
     let start = r#"fn on_start() { this.at = 0; set_timer("t", 50); }"#;
     for (handler, condition) in [

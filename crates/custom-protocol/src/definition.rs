@@ -6,8 +6,8 @@ use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
 use quorate_core::meta::InputInfo;
-use quorate_core::{AnyProtocol, Meta, Property, ProtocolSource, ScriptedTopic};
-use quorate_scenario::custom::{CompileError, Compiler, set_compiler};
+use quorate_core::{AnyProtocol, Language, Meta, Property, ProtocolSource, ScriptedTopic};
+use quorate_scenario::custom::{CompileError, Compiler, Host, set_compiler};
 
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, localized};
@@ -138,7 +138,7 @@ pub(crate) fn define(
     if let Some(protocol) = registry.protocols.iter().rfind(|it| is_same(it.0)) {
         return Ok(*protocol);
     }
-    let Analysis { programs, outline, declarations, plan, skipped, handlers } =
+    let Analysis { programs, outline, declarations, mut plan, skipped, handlers } =
         Analysis::new(&code, &checker)?;
     if registry.leaked_bytes > LEAKED_BYTES_MAX {
         let message = localized!(
@@ -146,7 +146,10 @@ pub(crate) fn define(
         );
         return Err(message.at(0, 0));
     }
-    let vocabulary = Vocabulary::new(&outline, &declarations);
+    if topic.is_none() {
+        plan.distrust(&declarations, &programs.code, &outline);
+    }
+    let vocabulary = Vocabulary::new(&outline, &declarations, &plan);
     registry.leaked_bytes += 3 * (code.len() + checker.len())
         + vocabulary.estimated_bytes()
         + declarations.estimated_bytes();
@@ -216,6 +219,16 @@ pub fn warnings(protocol: &dyn AnyProtocol) -> &'static [Diagnostic] {
     definition(protocol).map_or(&[], |definition| &definition.skipped.warnings)
 }
 
+/// Returns the reasons to doubt the verdicts on a user's properties, each with the property's ID.
+/// They come from all runs and searches of this code so far.
+#[must_use]
+pub fn property_warnings(
+    protocol: &dyn AnyProtocol,
+    host: Host,
+) -> Vec<(&'static str, Diagnostic)> {
+    definition(protocol).map_or_else(Vec::new, |definition| definition.plan.warnings(host))
+}
+
 /// True if the protocol is a script that draws its own diagrams.
 #[must_use]
 pub fn has_diagrams(protocol: &dyn AnyProtocol) -> bool {
@@ -260,6 +273,13 @@ fn keep_invariants(protocol: &dyn AnyProtocol, ids: &[&str]) -> Option<&'static 
 pub fn install() {
     set_compiler(Compiler {
         keep_invariants,
+        unlisted_kinds: |protocol| {
+            definition(protocol).map_or(&[], |it| &it.vocabulary.unlisted_kinds)
+        },
+        property_warnings: |protocol, host| {
+            let warnings = property_warnings(protocol, host).into_iter();
+            warnings.map(|(_, it)| Language::ALL.map(|language| it.render(language))).collect()
+        },
         compile: |code, checker| compile_with_checker(code, checker).map_err(compile_error),
         compile_packed: |packed| {
             let (code, checker) = unpack(packed).map_err(compile_error)?;

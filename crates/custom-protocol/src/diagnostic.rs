@@ -6,8 +6,15 @@ use quorate_core::{Language, PerLanguage, PooledString, tr};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Localized {
     texts: Box<PerLanguage<String>>,
-    /// True for an error that reports an exhausted budget.
-    is_over_budget: bool,
+    cause: Cause,
+}
+
+/// The causes of an error that are handled specially.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Cause {
+    Budget,
+    Assertion,
+    Other,
 }
 
 /// Applies [`tr!`](quorate_core::tr) in every language.
@@ -26,12 +33,17 @@ const CHARACTERS_MAX: usize = 400;
 impl Localized {
     pub(crate) fn new(text: &dyn Fn(Language) -> String) -> Self {
         let texts = Language::ALL.map(|language| sanitize_line(&text(language), CHARACTERS_MAX));
-        Self { texts: Box::new(texts), is_over_budget: false }
+        Self { texts: Box::new(texts), cause: Cause::Other }
     }
 
     /// Marks an error as an exhausted budget, which correct code can also cause.
     pub(crate) fn over_budget(self) -> Self {
-        Self { is_over_budget: true, ..self }
+        Self { cause: Cause::Budget, ..self }
+    }
+
+    /// Marks an error that the script raised on purpose, with `assert` or `throw`.
+    pub(crate) fn asserted(self) -> Self {
+        Self { cause: Cause::Assertion, ..self }
     }
 
     /// Uses the same text in every language.
@@ -124,7 +136,11 @@ impl Diagnostic {
     }
 
     pub(crate) const fn is_over_budget(&self) -> bool {
-        self.message.is_over_budget
+        matches!(self.message.cause, Cause::Budget)
+    }
+
+    pub(crate) const fn is_asserted(&self) -> bool {
+        matches!(self.message.cause, Cause::Assertion)
     }
 
     pub(crate) const fn localized(&self) -> &Localized {

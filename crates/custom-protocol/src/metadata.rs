@@ -50,6 +50,11 @@ pub(crate) struct Vocabulary {
     /// The message types, in the order of [`Meta::message_kinds`]. [`Meta::message_kinds`] has one
     /// more entry at the end, which covers all other types.
     pub(crate) messages: Vec<String>,
+    /// The ID of each of the `messages`.
+    message_ids: Vec<&'static str>,
+    /// The IDs of the event and command types that earlier releases listed as messages. Links may
+    /// still name them.
+    pub(crate) unlisted_kinds: Vec<&'static str>,
     /// The timer names, in the order of [`Meta::timers`].
     pub(crate) timers: Vec<String>,
     /// A label for every identifier and short string literal.
@@ -62,7 +67,7 @@ pub(crate) struct Vocabulary {
 }
 
 impl Vocabulary {
-    pub(crate) fn new(outline: &Outline, declarations: &Declarations) -> Self {
+    pub(crate) fn new(outline: &Outline, declarations: &Declarations, plan: &PropertyPlan) -> Self {
         let (mut labels, mut roles) = (BTreeMap::new(), BTreeMap::new());
         for lexeme in outline.lexemes.iter().filter(|it| is_valid_name(&it.text)) {
             let name = &lexeme.text;
@@ -83,12 +88,23 @@ impl Vocabulary {
         let assigned = outline.strings_after("role", &["=", ":", "==", "!="]);
         let has_role = labels.contains_key("role");
         let role_names = distinct(assigned.chain(styled.filter(|_| has_role).map(|it| &**it.0)));
+        // An ID can depend on the names before it, so assign the IDs before removing any name.
+        let types = distinct(messages.chain(outline.strings_after("type", &[":", "=", "=="])));
+        let kinds = leak_ids(&types, "message").into_iter().zip(types);
+        let (listed, unlisted): (Vec<_>, Vec<_>) =
+            kinds.partition(|(_, name)| may_be_message(name, outline, declarations, plan));
+        let (message_ids, messages) = listed.into_iter().unzip();
         Self {
-            messages: distinct(messages.chain(outline.strings_after("type", &[":", "=", "=="]))),
+            messages,
+            message_ids,
+            unlisted_kinds: unlisted.into_iter().map(|(id, _)| id).collect(),
+            // A timer's position is part of a run's digest, so the indirect names come last.
             timers: distinct(
                 timers
                     .chain(outline.strings_after("set_timer", &["("]))
-                    .chain(outline.strings_after("cancel_timer", &["("])),
+                    .chain(outline.strings_after("cancel_timer", &["("]))
+                    .chain(outline.first_arguments("set_timer"))
+                    .chain(outline.first_arguments("cancel_timer")),
             ),
             labels,
             roles,
@@ -108,6 +124,27 @@ impl Vocabulary {
     pub(crate) fn estimated_bytes(&self) -> usize {
         16 * 1024 + 256 * (self.labels.len() + self.roles.len())
     }
+}
+
+/// False if the code uses this `type` only to recognize an event or a command.
+fn may_be_message(
+    name: &str,
+    outline: &Outline,
+    declarations: &Declarations,
+    plan: &PropertyPlan,
+) -> bool {
+    let is_command = declarations.commands.iter().any(|command| command.id == name);
+    let mut uses =
+        outline.lexemes.windows(5).filter(|it| it[2].text == "type" && it[4].text == name);
+    declarations.messages.iter().any(|declared| declared == name)
+        || uses.any(|tokens| match [0, 3].map(|index| tokens[index].token_text()) {
+            [_, ":" | "="] => true,
+            [owner, "=="] if Some(owner) == outline.parameter("on_message", 1) => true,
+            ["command", "=="] => !is_command,
+            [owner, "=="] if Some(owner) == outline.parameter("on_command", 0) => !is_command,
+            [owner, "=="] => !plan.is_event_test(outline, owner, name),
+            _ => false,
+        })
 }
 
 const fn is_valid_name(text: &str) -> bool {
@@ -188,8 +225,8 @@ fn leak_ids(names: &[String], prefix: &str) -> Vec<&'static str> {
 /// The kind of a message whose type is computed at run time.
 const OTHER_KIND: Kind = Kind { id: "other", label: phrase!("other"), tone: Tone::Neutral };
 
-fn kinds(names: &[String], declarations: &Declarations) -> &'static [Kind] {
-    let kinds = leak_ids(names, "message").into_iter().zip(names).map(|(id, name)| {
+fn kinds(vocabulary: &Vocabulary, declarations: &Declarations) -> &'static [Kind] {
+    let kinds = vocabulary.message_ids.iter().zip(&vocabulary.messages).map(|(&id, name)| {
         let has_word = |words: &[&str]| id.split('-').any(|word| words.contains(&word));
         let tone = MESSAGE_TONES.iter().find(|(words, _)| has_word(words));
         let tone = declarations.label(name).and_then(|it| it.tone).or(tone.map(|it| it.1));
@@ -277,7 +314,7 @@ pub(crate) fn meta(
             request_interval: declarations.workload,
         },
         parameters: parameters(declarations, plan),
-        message_kinds: kinds(&vocabulary.messages, declarations),
+        message_kinds: kinds(vocabulary, declarations),
         heartbeats: &[],
         timers: timers.collect::<Vec<_>>().leak(),
         notices: NOTICES,

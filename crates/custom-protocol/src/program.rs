@@ -65,7 +65,12 @@ impl Program {
         self.script.instrumentation.mutating_functions.contains(function)
     }
 
-    pub(crate) fn call(&self, mut call: Call<'_>, caller: Caller) -> CallResult {
+    pub(crate) fn call(&self, call: Call<'_>, caller: Caller) -> CallResult {
+        self.call_as(call, Some(caller))
+    }
+
+    /// Without a caller, every API function that depends on the run fails.
+    pub(crate) fn call_as(&self, mut call: Call<'_>, caller: Option<Caller>) -> CallResult {
         let budget = Budget {
             operations: call.operations_max,
             used: call.operations_used,

@@ -15,9 +15,11 @@ use quorate_model_checker::{
 use quorate_random_testing::PropertyViolation;
 use quorate_reference_models::{MODELS, Model};
 use quorate_scenario::Scenario;
+use quorate_scenario::custom::Host;
 use quorate_simulator::Timestamp;
 use serde::Serialize;
 
+use super::code_warnings::CodeWarnings;
 use super::finding::{Explanation, Finding, detail_line, print_replay};
 use super::not_checked::{NotChecked, print_not_applicable};
 use super::run::ByProperty;
@@ -168,6 +170,8 @@ struct ExploreReport {
     not_checked: ByProperty<String>,
     #[serde(skip_serializing_if = "ByProperty::is_empty")]
     not_applicable: ByProperty<String>,
+    #[serde(skip_serializing_if = "CodeWarnings::is_empty")]
+    warnings: CodeWarnings,
     /// The value of each bound, or `null` if it is unlimited.
     bounds: ByProperty<Option<u64>>,
     unmodeled: Vec<&'static str>,
@@ -276,6 +280,7 @@ pub(super) fn explore(
     for suggestion in &suggestions {
         suggestion.print(out);
     }
+    report.warnings.print(out);
     out.verdict(status, &reason(&exploration, globals));
     Ok(status)
 }
@@ -513,6 +518,9 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
         not_applicable: ByProperty::not_applicable(
             exploration.results().map(|it| (it.property.id, it.status)),
         ),
+        warnings: scenario
+            .map(|it| CodeWarnings::new(it.setup.protocol, Host::ModelChecker))
+            .unwrap_or_default(),
         bounds: ByProperty(scope.bounds.iter().map(|(item, value)| (item.id, *value)).collect()),
         unmodeled: scope.unmodeled.iter().map(|item| item.id).collect(),
     }

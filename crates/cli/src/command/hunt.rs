@@ -6,9 +6,11 @@ use quorate_core::time::SECOND;
 use quorate_core::{Bugs, Tick, phrase, tr};
 use quorate_random_testing::{Search, Shrinker};
 use quorate_scenario::Scenario;
+use quorate_scenario::custom::Host;
 use quorate_simulator::{PropertyStatus, Record, Run, Setup, Timestamp, Trial, property_id};
 use serde::Serialize;
 
+use super::code_warnings::CodeWarnings;
 use super::finding::{Explanation, Finding, detail_line, print_optional_replay};
 use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
@@ -64,6 +66,8 @@ struct HuntReport {
     minimal: Option<bool>,
     #[serde(skip_serializing_if = "NotChecked::is_empty")]
     not_checked: NotChecked,
+    #[serde(skip_serializing_if = "CodeWarnings::is_empty")]
+    warnings: CodeWarnings,
 }
 
 pub(super) fn hunt(
@@ -97,6 +101,7 @@ pub(super) fn hunt(
         for suggestion in &suggestions {
             suggestion.print(out);
         }
+        report.warnings.print(out);
         out.verdict(status, &reason(&report));
         return Ok(status);
     }
@@ -228,6 +233,7 @@ fn report(plan: &Plan, result: &HuntResult, seconds: f64) -> HuntReport {
         coverage: result.coverage,
         minimal: shrink.map(Shrinker::is_minimal),
         not_checked: result.not_checked.clone(),
+        warnings: CodeWarnings::new(protocol, Host::Simulator),
     }
 }
 

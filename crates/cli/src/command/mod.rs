@@ -1,6 +1,7 @@
 //! Subcommand definitions and dispatch.
 
 mod check;
+mod code_warnings;
 mod completions;
 mod experiment;
 mod explore;

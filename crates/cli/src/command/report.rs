@@ -7,6 +7,7 @@ use quorate_scenario::{Scenario, link};
 use quorate_simulator::Setup;
 use serde::{Deserialize, Serialize};
 
+use super::code_warnings::CodeWarnings;
 use super::not_checked::NotChecked;
 use super::plan::{FAULT_INTENSITIES, Plan};
 use super::seeds::{Progression, SeedSet};
@@ -44,6 +45,8 @@ pub(super) struct SweepReport {
     /// The properties that were not checked in at least one run.
     #[serde(default, skip_serializing_if = "NotChecked::is_empty")]
     pub(super) not_checked: NotChecked,
+    #[serde(default, skip_serializing_if = "CodeWarnings::is_empty")]
+    pub(super) warnings: CodeWarnings,
     /// The number of runs in which the check of the client history reached its limit.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) unknown_histories: u64,
@@ -106,6 +109,7 @@ impl SweepReport {
             covers: Vec::new(),
             unfinished: 0,
             not_checked: NotChecked::default(),
+            warnings: CodeWarnings::default(),
             unknown_histories: 0,
             owed: BTreeMap::new(),
             range: vec![Progression {
@@ -198,6 +202,7 @@ pub(super) fn merge(parts: &[SweepReport]) -> Result<Option<SweepReport>, MergeE
         let Some(part) = parts.get(*index) else { continue };
         // An older report for the same seeds may not record the checks that were skipped.
         merged.not_checked.add(part.not_checked.clone());
+        merged.warnings.add(&part.warnings);
         if seeds.is_disjoint(&seen) {
             seen.extend(seeds);
             merged_reports.push((seeds, part));

@@ -9,9 +9,11 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, Meta, NodeId, Tick, phrase, text, tr};
 use quorate_lesson::{Condition, Goal};
 use quorate_scenario::Scenario;
+use quorate_scenario::custom::{Host, unlisted_kinds};
 use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
 use serde::{Serialize, Serializer};
 
+use super::code_warnings::CodeWarnings;
 use super::export::{Format, SvgOptions, last_tick, write};
 use super::not_checked::NotChecked;
 use super::report::is_false;
@@ -97,6 +99,8 @@ struct RunReport {
     owed: ByProperty<PendingObligation>,
     #[serde(skip_serializing_if = "NotChecked::is_empty")]
     not_checked: NotChecked,
+    #[serde(skip_serializing_if = "CodeWarnings::is_empty")]
+    warnings: CodeWarnings,
     /// The reason why each property with a false precondition does not apply.
     #[serde(skip_serializing_if = "ByProperty::is_empty")]
     not_applicable: ByProperty<String>,
@@ -239,7 +243,8 @@ pub(super) fn run(
     let mut labels = labels.into_iter().flatten();
     let scenarios: Vec<Scenario> = std::iter::once(first).chain(second).collect();
     let metas: Vec<_> = scenarios.iter().map(|it| it.setup.protocol.meta()).collect();
-    let hidden = hidden_kinds(&options.hidden, &metas)?;
+    let unlisted = scenarios.iter().flat_map(|it| unlisted_kinds(it.setup.protocol)).copied();
+    let hidden = hidden_kinds(&options.hidden, &metas, &Vec::from_iter(unlisted))?;
     interrupt::install_handler();
     let mut runs = Vec::new();
     for (scenario, hidden) in scenarios.into_iter().zip(hidden) {
@@ -359,14 +364,19 @@ fn parse_expected_condition(
 }
 
 /// For each protocol, returns a bit mask of the message kinds to hide. Each of `names` must be a
-/// message kind in at least one of the protocols.
-fn hidden_kinds(names: &[String], metas: &[&'static Meta]) -> Result<Vec<u64>, CliError> {
+/// message kind in at least one of the protocols, or `unlisted`.
+fn hidden_kinds(
+    names: &[String],
+    metas: &[&'static Meta],
+    unlisted: &[&str],
+) -> Result<Vec<u64>, CliError> {
     let bit = |name: &str, meta: &Meta| {
         let position = meta.message_kinds.iter().position(|kind| kind.id == name)?;
         1_u64.checked_shl(position as u32)
     };
     for name in names {
-        if metas.iter().all(|meta| bit(name, meta).is_none()) {
+        if metas.iter().all(|meta| bit(name, meta).is_none()) && !unlisted.contains(&name.as_str())
+        {
             let known = metas.iter().flat_map(|meta| meta.message_kinds).map(|kind| kind.id);
             return Err(CliError::unknown(phrase!("message kind"), name, &Vec::from_iter(known)));
         }
@@ -510,6 +520,7 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
         not_applicable: ByProperty::not_applicable(
             world.results().map(|it| (it.property.id, it.status)),
         ),
+        warnings: CodeWarnings::new(scenario.setup.protocol, Host::Simulator),
         halted: halted.collect(),
         first_break: violations.first().cloned(),
         violations,

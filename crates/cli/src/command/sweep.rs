@@ -8,8 +8,10 @@ use clap::Args;
 use quorate_core::{phrase, text, tr};
 
 use quorate_scenario::Scenario;
+use quorate_scenario::custom::Host;
 use quorate_simulator::{Detail, PropertyStatus, Setup, Trial, Variation, generate_trial};
 
+use super::code_warnings::CodeWarnings;
 use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
 use super::report::{SweepReport, Violation};
@@ -200,6 +202,8 @@ fn run_shard(
             });
         });
         chunk_report.violations.sort();
+        chunk_report.warnings = CodeWarnings::new(plan.setup.protocol, Host::Simulator);
+        total_report.warnings = chunk_report.warnings.clone();
         chunk_report.covers = seeds.progressions();
         covered.extend(&seeds);
         // Do not report a partial chunk, because a rerun repeats the whole chunk.

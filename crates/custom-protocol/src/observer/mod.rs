@@ -1,8 +1,12 @@
 //! Checks the properties of a custom protocol: the built-in checks and the script's functions.
 
+mod audit;
+mod call;
 mod clients;
 mod deliveries;
+mod doubts;
 mod effects;
+mod event_uses;
 mod functions;
 mod nodes;
 mod plan;
@@ -23,9 +27,10 @@ use rhai::{Dynamic, Map};
 pub(crate) use plan::PropertyPlan;
 pub(crate) use skipped::SkippedInput;
 
+use self::call::{Event, Inputs};
 use self::clients::ClientLog;
 use self::deliveries::DeliveryLog;
-use self::functions::{FunctionState, Inputs};
+use self::functions::FunctionState;
 use self::plan::EventType;
 use crate::declarations::Check;
 use crate::definition::{Definition, Programs};
@@ -49,8 +54,9 @@ pub(crate) struct Observer {
     /// Identifies the current handler call. The value is the running total of operations executed
     /// by the node whose effects are being observed.
     handler_call_id: u64,
-    /// The number of operations spent on checking that handler call and its effects.
-    operations_used: u64,
+    /// The number of operations spent on checking that handler call and its effects, for each
+    /// [`call::Account`].
+    operations_used: [u64; 2],
     /// True once a node of a topic has halted at a limit. The rest of the run proves nothing.
     is_exhausted: bool,
 }
@@ -62,10 +68,10 @@ impl Observer {
             programs: definition.programs(),
             deliveries: DeliveryLog::default(),
             clients: ClientLog::new(definition),
-            functions: definition.plan.functions.iter().map(|_| FunctionState::new()).collect(),
+            functions: definition.plan.functions.iter().map(FunctionState::new).collect(),
             work: 0,
             handler_call_id: 0,
-            operations_used: 0,
+            operations_used: [0; 2],
             is_exhausted: false,
         }
     }
@@ -130,25 +136,31 @@ impl Observer {
     ) {
         self.track_step(observation, cluster);
         let Self { definition, programs, deliveries, clients, functions, .. } = self;
-        let operations = &Cell::new(self.operations_used);
+        let operations = &self.operations_used.map(Cell::new);
         let inputs = Inputs { definition, programs, cluster, deliveries, clients, operations };
         let event_type = event_type(observation, cluster);
         let changes_inputs = !matches!(observation, AnyObservation::Sent(..));
         for (function, state) in definition.plan.functions.iter().zip(functions) {
-            match &function.events {
-                None if changes_inputs => state.check_state(function, &inputs, report),
-                Some(types) if event_type.is_some_and(|it| types.contains(&it)) => {
-                    let event = event(observation, &inputs).unwrap_or_default();
-                    let size = message_size(observation, cluster).unwrap_or_default();
-                    let event =
-                        effects::add_to((event, size), &function.reads, observation, cluster);
-                    state.check_event(function, &inputs, event, report);
+            if let AnyObservation::Stepped(node) = observation {
+                nodes::find_hidden_fields(function, cluster, node);
+            }
+            match (&function.events, event_type) {
+                (None, _) if changes_inputs => state.check_state(function, &inputs, report),
+                (_, Some(kind)) if function.observes(kind) => {
+                    let build = &|| {
+                        let event = event(observation, &inputs).unwrap_or_default();
+                        let size = message_size(observation, cluster).unwrap_or_default();
+                        effects::add_to((event, size), &function.reads, observation, cluster)
+                    };
+                    state.check_event(function, &inputs, &Event { kind, build }, report);
                 }
                 _ => {}
             }
         }
-        self.work += operations.get() - self.operations_used;
-        self.operations_used = operations.get();
+        for (used, total) in self.operations_used.iter_mut().zip(operations) {
+            self.work += total.get() - *used;
+            *used = total.get();
+        }
     }
 
     /// Resets the shared operation budget, unless the observation is another effect of the same
@@ -164,7 +176,7 @@ impl Observer {
         let process = node.and_then(|node| cluster.processes.get(node.index()));
         let handler_call_id = process.map_or(0, |it| it.node.operation_count());
         if !is_effect || handler_call_id != self.handler_call_id {
-            (self.handler_call_id, self.operations_used) = (handler_call_id, 0);
+            (self.handler_call_id, self.operations_used) = (handler_call_id, [0; 2]);
         }
     }
 }
@@ -309,9 +321,8 @@ impl AnyMonitor for Observer {
     }
 
     fn observes_ignored_inputs(&self) -> bool {
-        let functions = self.definition.plan.functions.iter();
-        let mut events = functions.flat_map(|function| function.events.iter().flatten());
-        events.any(|event| matches!(event, EventType::Receive | EventType::Arrive))
+        let mut functions = self.definition.plan.functions.iter();
+        functions.any(|it| it.observes(EventType::Receive) || it.observes(EventType::Arrive))
     }
 
     fn operation_count(&self) -> u64 {

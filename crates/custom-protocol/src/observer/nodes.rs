@@ -5,19 +5,29 @@
 
 use std::cell::Cell;
 
-use quorate_core::{AnyCluster, CompactSort, Digest, Process, StableHash, Status};
+use quorate_core::{AnyCluster, CompactSort, Digest, NodeId, Process, StableHash, Status};
 use rhai::{Array, Dynamic, Identifier};
 
-use super::functions::Inputs;
-use super::plan::ReadSet;
+use super::call::Inputs;
+use super::plan::{PropertyFunction, ReadSet};
 use crate::node::{DISK_FIELD, RhaiNode};
 use crate::request::delivered_to_dynamic;
 use crate::value::{Size, Value};
 
 const DELIVERED: &str = "delivered";
+/// The fields that are added to a node's state if the function names them.
+pub(super) const BUILT_IN_FIELDS: [&str; 4] = ["id", "status", "up", DELIVERED];
 
-#[derive(Default)]
+/// The fields of a node's state that a function receives.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fields {
+    All,
+    /// Those in [`ReadSet::names`].
+    Named,
+}
+
 pub(super) struct NodesArgument {
+    pub(super) fields: Fields,
     elements: Vec<NodeEntry>,
     /// The argument from the previous call. A cache miss must not change results or costs.
     cache: Cell<Option<Dynamic>>,
@@ -27,7 +37,7 @@ pub(super) struct NodesArgument {
 /// keeps the original only as a snapshot.
 impl Clone for NodesArgument {
     fn clone(&self) -> Self {
-        Self { elements: self.elements.clone(), cache: Cell::new(self.cache.take()) }
+        Self { elements: self.elements.clone(), cache: Cell::new(self.cache.take()), ..*self }
     }
 }
 
@@ -36,6 +46,8 @@ impl Clone for NodesArgument {
 struct NodeEntry {
     /// A digest of the node's entire state, and the node's status. Used to detect changes.
     fingerprint: Option<(u64, Status)>,
+    /// The digest of the fields that the function names.
+    named_digest: u64,
     /// The digest of the visible state.
     digest: u64,
     /// The value of `digest` at the previous call.
@@ -47,12 +59,30 @@ struct NodeEntry {
 }
 
 impl NodesArgument {
+    pub(super) const fn new(fields: Fields) -> Self {
+        Self { fields, elements: Vec::new(), cache: Cell::new(None) }
+    }
+
+    /// Returns the argument of the previous call, if whole nodes have changed since then.
+    pub(super) fn outdated(&self) -> Option<Self> {
+        let is_current = |element: &NodeEntry| element.passed_digest == Some(element.digest);
+        if self.fields == Fields::Named || self.elements.iter().all(is_current) {
+            return None;
+        }
+        let mut elements = self.elements.clone();
+        for element in &mut elements {
+            element.digest = element.passed_digest?;
+        }
+        Some(Self { elements, ..Self::new(self.fields) })
+    }
+
     /// Updates the digests of the nodes that have changed. Returns the combined digest of the
-    /// visible state.
+    /// named fields.
     pub(super) fn refresh(&mut self, reads: &ReadSet, cluster: AnyCluster<'_>) -> u64 {
         let count = if reads.nodes { cluster.processes.len() } else { 0 };
         self.elements.resize_with(count, || NodeEntry {
             fingerprint: None,
+            named_digest: 0,
             digest: 0,
             passed_digest: None,
             passed: Value::Unit,
@@ -62,9 +92,14 @@ impl NodesArgument {
         for (element, (node, status)) in self.elements.iter_mut().zip(script_nodes(cluster)) {
             let fingerprint = Some((node.state().container_digest(), status));
             if element.fingerprint != fingerprint {
-                (element.fingerprint, element.digest) = (fingerprint, digest(node, status, reads));
+                element.fingerprint = fingerprint;
+                element.named_digest = digest(node, status, reads);
+                element.digest = match self.fields {
+                    Fields::All => Digest::of(&fingerprint),
+                    Fields::Named => element.named_digest,
+                };
             }
-            all.word(element.digest);
+            all.word(element.named_digest);
         }
         all.finish()
     }
@@ -89,7 +124,10 @@ impl NodesArgument {
         for (index, ((element, target), (node, status))) in nodes.enumerate() {
             let is_changed = element.passed_digest.replace(element.digest) != Some(element.digest);
             let old = is_changed.then(|| {
-                std::mem::replace(&mut element.passed, fields(index, node, status, reads))
+                std::mem::replace(
+                    &mut element.passed,
+                    fields(index, node, status, reads, self.fields),
+                )
             });
             let mut delivered = take_delivered(target, reads);
             match old {
@@ -164,21 +202,44 @@ fn digest(node: &RhaiNode, status: Status, reads: &ReadSet) -> u64 {
     digest.finish()
 }
 
-fn fields(index: usize, node: &RhaiNode, status: Status, reads: &ReadSet) -> Value {
-    let built_in = |name: &str| {
-        Some(match name {
-            DISK_FIELD if reads.whole_disk => node.disk().clone(),
+/// Returns the value of one of the [`BUILT_IN_FIELDS`], with a placeholder for `delivered`.
+fn built_in(name: &str, index: usize, status: Status) -> Option<Value> {
+    Some(match name {
+        DELIVERED => Value::Unit,
+        "id" => Value::Int(index as i64),
+        "status" => Value::String(status.id().into()),
+        "up" => Value::Bool(matches!(status, Status::Up | Status::Paused)),
+        _ => return None,
+    })
+}
+
+/// Warns if the function reads a built-in field that hides a different value in a node's state.
+pub(super) fn find_hidden_fields(function: &PropertyFunction, cluster: AnyCluster<'_>, id: NodeId) {
+    for &(name, line) in &function.built_in_reads {
+        if let Some((node, status)) = script_nodes(cluster).nth(id.index())
+            && let Some(own) = node.state().get(name)
+            && let Some(shown) = built_in(name, id.index(), status)
+            && Digest::of(own) != Digest::of(&shown)
+        {
+            function.doubts.evidence().hidden_fields.insert(name, line);
+        }
+    }
+}
+
+fn fields(index: usize, node: &RhaiNode, status: Status, reads: &ReadSet, fields: Fields) -> Value {
+    let added = reads.names.iter().filter_map(|name| {
+        let value = match name.as_str() {
+            DISK_FIELD if reads.whole_disk || fields == Fields::All => node.disk().clone(),
             DISK_FIELD => Value::map(referenced_entries(node.disk(), reads).cloned().collect()),
-            DELIVERED => Value::Unit,
-            "id" => Value::Int(index as i64),
-            "status" => Value::String(status.id().into()),
-            "up" => Value::Bool(matches!(status, Status::Up | Status::Paused)),
-            _ => return None,
-        })
-    };
-    let built_in = reads.names.iter().filter_map(|name| built_in(name).map(|it| (name.into(), it)));
-    let mut entries: Vec<_> =
-        built_in.chain(referenced_entries(node.state(), reads).cloned()).collect();
+            name => built_in(name, index, status)?,
+        };
+        Some((name.into(), value))
+    });
+    let mut entries: Vec<(Identifier, Value)> = added.collect();
+    match fields {
+        Fields::All => entries.extend_from_slice(node.state().entries()),
+        Fields::Named => entries.extend(referenced_entries(node.state(), reads).cloned()),
+    }
     // The sort is stable, so a built-in field shadows a state field with the same name.
     entries.compact_sort_by(|one, other| one.0.cmp(&other.0));
     entries.dedup_by(|later, earlier| later.0 == earlier.0);

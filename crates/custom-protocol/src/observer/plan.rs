@@ -3,12 +3,17 @@
 use std::collections::BTreeSet;
 
 use quorate_core::{Parameters, PendingTrigger, Property, PropertyKind, Tick, phrase};
+use quorate_scenario::custom::Host;
 
+use super::doubts::{self, Doubts};
+use super::nodes::BUILT_IN_FIELDS;
+use super::{audit, event_uses};
 use crate::declarations::{Check, Declarations};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::limits::KINDS_MAX;
 use crate::metadata::leak_phrase;
 use crate::node::DISK_FIELD;
+use crate::program::Program;
 use crate::syntax::{Function, Kind, Lexeme, Outline};
 
 /// The name prefixes that identify property functions.
@@ -30,7 +35,7 @@ fn liveness_time_limit(parameters: &Parameters, _nodes: usize) -> Tick {
 }
 
 /// The `type` of an event that a property function receives.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum EventType {
     Start,
     Crash,
@@ -107,6 +112,16 @@ pub(super) struct PropertyFunction {
     pub(super) reads: ReadSet,
     /// The event types that the function subscribes to, or `None` if it has no `event` parameter.
     pub(super) events: Option<Vec<EventType>>,
+    /// False for a function of a topic or a checker, which is written for the inferred data. The
+    /// next three fields are then empty.
+    pub(super) is_users: bool,
+    /// The other event types that may affect the function. See [`audit`].
+    pub(super) audited_events: Vec<EventType>,
+    /// The built-in fields that the function may read from a node, each with a line number.
+    pub(super) built_in_reads: Vec<(&'static str, u32)>,
+    /// See [`event_uses::ambiguous_time`].
+    pub(super) ambiguous_time: Option<u32>,
+    pub(super) doubts: Doubts,
     id: String,
     statement: Localized,
 }
@@ -170,6 +185,36 @@ impl PropertyPlan {
             misnamed: Vec::new(),
             calls_now: code.1.calls("now"),
         })
+    }
+
+    /// Prepares to test at run time what was inferred from a user's code.
+    pub(crate) fn distrust(
+        &mut self,
+        declarations: &Declarations,
+        code: &Program,
+        outline: &Outline,
+    ) {
+        for function in &outline.functions {
+            let mut properties = self.functions.iter_mut().filter(|it| !it.in_checker);
+            if let Some(property) = properties.find(|it| it.name == function.name.text) {
+                property.distrust(function, code, outline, EventType::of(declarations));
+            }
+        }
+    }
+
+    /// The warnings about the properties so far, each with its property's ID.
+    pub(crate) fn warnings(&self, host: Host) -> Vec<(&str, Diagnostic)> {
+        let warnings = self.functions.iter().filter(|it| it.is_users).flat_map(|function| {
+            doubts::warnings(function, host).into_iter().map(|warning| (&*function.id, warning))
+        });
+        warnings.collect()
+    }
+
+    /// True if `variable.type == name` tests the type of a property's event.
+    pub(crate) fn is_event_test(&self, outline: &Outline, variable: &str, name: &str) -> bool {
+        let is_event = |it: &PropertyFunction| outline.parameter(&it.name, 1) == Some(variable);
+        EventType::ALL.iter().any(|event| event.name() == name)
+            && self.functions.iter().any(is_event)
     }
 
     /// Lists a misnamed function as a property, so that reports can show that it was not checked.
@@ -259,8 +304,13 @@ impl PropertyPlan {
     }
 
     pub(super) fn needs_requests(&self) -> bool {
-        let receives_replies =
-            |it: &PropertyFunction| it.events.iter().flatten().any(|it| *it == EventType::Reply);
+        let receives_replies = |function: &PropertyFunction| {
+            if function.audited_events.contains(&EventType::Reply) {
+                function.reads.names.iter().any(|name| name == "request")
+            } else {
+                function.observes(EventType::Reply)
+            }
+        };
         self.has_any(&[Check::Validity, Check::Linearizability])
             || self.needs_replies()
             || self.functions.iter().any(receives_replies)
@@ -306,11 +356,56 @@ impl PropertyFunction {
             line,
             reads: ReadSet::new(&reachable, &function.parameters[0]),
             events,
+            is_users: false,
+            audited_events: Vec::new(),
+            built_in_reads: Vec::new(),
+            ambiguous_time: None,
+            doubts: Doubts::default(),
             id: words.map(|(first, rest)| first.to_ascii_uppercase() + rest).collect(),
             statement: doc_comment(source, line)
                 .unwrap_or_else(|| localized!("The property {name} holds.")),
         }))
     }
+
+    fn distrust(
+        &mut self,
+        function: &Function,
+        code: &Program,
+        outline: &Outline,
+        types: &[EventType],
+    ) {
+        self.is_users = true;
+        let reachable = outline.reachable_from(function);
+        if self.reads.nodes {
+            let read = |field| Some((field, line_of_node_field(&reachable, field)?));
+            self.built_in_reads = BUILT_IN_FIELDS.into_iter().filter_map(read).collect();
+        }
+        let [nodes, event] = &function.parameters[..] else { return };
+        if !self.reads.time {
+            self.ambiguous_time = event_uses::ambiguous_time(&reachable, event, nodes);
+        }
+        for &event in types {
+            if !self.observes(event) && !audit::dismisses(self, code, event) {
+                self.audited_events.push(event);
+            }
+        }
+    }
+
+    /// True if the function is called or audited after events of this type.
+    pub(super) fn observes(&self, event: EventType) -> bool {
+        self.events.iter().flatten().chain(&self.audited_events).any(|other| *other == event)
+    }
+}
+
+/// Returns the first line that may read this field from a node.
+fn line_of_node_field(code: &[&Lexeme], field: &str) -> Option<u32> {
+    let mut uses = code.windows(3).filter(|tokens| tokens[2].text == field);
+    let read = uses.find(|tokens| match [0, 1].map(|index| tokens[index].token_text()) {
+        ["this" | "disk" | "msg" | "request", "." | "?."] | [_, "==" | "!="] => false,
+        [_, "." | "?."] => true,
+        _ => tokens[2].kind == Kind::String,
+    });
+    read.map(|tokens| tokens[2].line)
 }
 
 fn mentioned_events(code: &[&Lexeme], all: &[EventType]) -> Vec<EventType> {
@@ -340,7 +435,8 @@ impl ReadSet {
         }
         let uses = |name: &str| code.iter().any(|lexeme| lexeme.token_text() == name);
         let calls = |name: &str| {
-            (0..code.len()).any(|it| token_text(it) == name && token_text(it + 1) == "()")
+            (0..code.len())
+                .any(|it| token_text(it) == name && matches!(token_text(it + 1), "(" | "()"))
         };
         Self {
             whole_disk,

@@ -4,13 +4,14 @@
 //! property that it affects is reported as not checked.
 
 use quorate_core::{Phrase, Service, phrase, tr};
-use quorate_scenario::{did_you_mean, similar, suggest};
+use quorate_scenario::{did_you_mean, similar};
 
+use super::event_uses::UnknownTypes;
 use super::plan::{EventType, PREFIXES, PropertyPlan, built_in};
 use crate::declarations::{Check, Declarations};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::node::Handler;
-use crate::syntax::{Function, Kind, Outline, lint};
+use crate::syntax::{Function, Outline, lint};
 
 static NO_REPLIES: &Phrase<0> = phrase!(
     "the service is \"broadcast\", so clients expect no replies; call `reply`, and set `service` \
@@ -114,7 +115,9 @@ impl SkippedInput {
             if let Some(property) =
                 properties.find(|it| it.name == name && it.in_checker == in_checker)
             {
-                if let Some(warning) = unknown_event_type(function, outline, declarations) {
+                let unknown = UnknownTypes::find(function, outline, EventType::of(declarations));
+                property.doubts.evidence().unknown_event = unknown.listed;
+                if let Some(warning) = unknown.compared {
                     self.warnings.push(warning.in_checker(in_checker));
                     self.properties.push((
                         property.index,
@@ -200,29 +203,5 @@ fn never_called(name: &str, suggestions: &[&str]) -> Localized {
             "`{name}` is never called; {reason}",
             reason = did_you_mean(suggestions, language),
         )
-    })
-}
-
-/// Finds a comparison of `event.type` with a string that is not an event type.
-fn unknown_event_type(
-    function: &Function,
-    outline: &Outline,
-    declarations: &Declarations,
-) -> Option<Diagnostic> {
-    let event = function.parameters.get(1)?;
-    let types = EventType::of(declarations).iter().map(|it| it.name()).collect::<Vec<_>>();
-    outline.reachable_from(function).windows(5).find_map(|tokens| {
-        let is_comparison = tokens[0].token_text() == event
-            && matches!([1, 2, 3].map(|it| tokens[it].token_text()), [".", "type", "==" | "!="]);
-        let name = tokens[4].text.as_str();
-        (is_comparison && tokens[4].kind == Kind::String && !types.contains(&name)).then(|| {
-            tokens[4].error(Localized::new(&|language| {
-                tr!(
-                    language,
-                    "no event has the type “{name}”; {reason}",
-                    reason = suggest(name, &types, language),
-                )
-            }))
-        })
     })
 }

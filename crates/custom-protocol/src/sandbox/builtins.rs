@@ -75,10 +75,10 @@ fn register_metering(engine: &mut Engine, context: &Rc<Context>) {
 
 fn register_helpers(engine: &mut Engine, context: &Rc<Context>) {
     define!(engine, context, "assert", |holds: bool| {
-        holds.then_some(()).ok_or_else(|| localized!("assertion failed"))
+        holds.then_some(()).ok_or_else(|| localized!("assertion failed").asserted())
     });
     define!(engine, context, "assert", |holds: bool, text: &str| {
-        holds.then_some(()).ok_or_else(|| localized!("assertion failed: {text}"))
+        holds.then_some(()).ok_or_else(|| localized!("assertion failed: {text}").asserted())
     });
     define!(engine, context, "filled", |length: i64, value: Dynamic| {
         let mut array = Array::new();

@@ -185,8 +185,13 @@ pub(super) fn runtime_error(
 ) -> Diagnostic {
     let error = error.unwrap_inner();
     let line = error.position().line().map_or(last_line, |line| line as u32);
+    let message = match (failure, error) {
+        (Some(failure), _) => failure,
+        (None, EvalAltResult::ErrorRuntime(..)) => describe_runtime(error, script).asserted(),
+        (None, _) => describe_runtime(error, script),
+    };
     // Omit the column, because it refers to the instrumented source.
-    failure.unwrap_or_else(|| describe_runtime(error, script)).at(line, 0)
+    message.at(line, 0)
 }
 
 fn describe_runtime(error: &EvalAltResult, script: &AST) -> Localized {

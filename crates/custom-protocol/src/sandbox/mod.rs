@@ -4,6 +4,7 @@ mod api;
 mod builtins;
 mod errors;
 mod meter;
+mod opaque;
 mod teaching;
 
 use std::cell::RefCell;
@@ -16,6 +17,7 @@ use rhai::{AST, Caches, Dynamic, Engine, EvalAltResult, EvalContext, Position, S
 pub use api::API_FUNCTIONS;
 pub(crate) use api::{Caller, ClusterInfo, HandlerCall, Reply};
 pub(crate) use meter::Budget;
+pub(crate) use opaque::{Opaque, OpaqueEvent};
 pub(crate) use teaching::NotApplicable;
 pub use teaching::OPTIONAL_FUNCTIONS;
 
@@ -181,6 +183,7 @@ impl Sandbox {
             engine.register_global_module(package);
         }
         request::register(&mut engine);
+        opaque::register(&mut engine);
         builtins::register(&mut engine, &context);
         api::register(&mut engine, &context);
         teaching::register(&mut engine, &context);
@@ -247,7 +250,7 @@ impl Sandbox {
         &self,
         script: &Rc<Script>,
         (name, arguments): (&str, &mut [&mut Dynamic]),
-        caller: Caller,
+        caller: Option<Caller>,
         budget: Budget,
     ) -> CallResult {
         let run = || {
@@ -257,7 +260,7 @@ impl Sandbox {
             let mut frame = EvalContext::new(&self.engine, &mut global, caches, &mut scope, None);
             frame.call_fn_raw(name, true, true, arguments)
         };
-        self.run(Some(caller), script, budget, run)
+        self.run(caller, script, budget, run)
     }
 
     fn run(

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use super::copies::closing_tokens;
 use super::nesting::nesting_cost;
 use super::{Kind, Lexeme, token_text_at};
 use crate::diagnostic::{Diagnostic, Localized};
@@ -15,6 +16,10 @@ pub(crate) struct Outline {
     constants: Vec<usize>,
     /// Maps each function or constant name to the token ranges of its definitions.
     definitions: BTreeMap<String, Vec<Range<usize>>>,
+    /// For each opening bracket, the index of the closing one. Any other token has its own index.
+    closing: Vec<usize>,
+    /// Maps each name to the indexes at which a parenthesis follows it.
+    calls: BTreeMap<String, Vec<usize>>,
 }
 
 /// A function definition.
@@ -55,7 +60,20 @@ impl Outline {
         for (name, range) in bodies.chain(values) {
             definitions.entry(name.to_owned()).or_default().push(range);
         }
-        Self { lexemes, functions, constants, definitions }
+        let mut calls: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (index, pair) in lexemes.windows(2).enumerate() {
+            if pair[0].kind == Kind::Name && matches!(pair[1].token_text(), "(" | "()") {
+                calls.entry(pair[0].text.clone()).or_default().push(index);
+            }
+        }
+        Self {
+            calls,
+            closing: closing_tokens(&lexemes),
+            lexemes,
+            functions,
+            constants,
+            definitions,
+        }
     }
 
     /// Returns the function whose body contains the token at `index`.
@@ -85,6 +103,16 @@ impl Outline {
                 .is_some_and(|it| it.name.text == name && it.parameters.len() == parameters)
         };
         self.definitions.get(name).is_some_and(|bodies| bodies.iter().any(is_match))
+    }
+
+    /// The name of a function's parameter.
+    pub(crate) fn parameter(&self, function: &str, position: usize) -> Option<&str> {
+        let body = self.definitions.get(function)?.first()?;
+        self.function_at(body.start)?.parameters.get(position).map(String::as_str)
+    }
+
+    pub(crate) fn body(&self, function: &Function) -> &[Lexeme] {
+        &self.lexemes[function.body.clone()]
     }
 
     /// The line numbers of a function.
@@ -144,9 +172,7 @@ impl Outline {
 
     /// True if the script calls a function with this name.
     pub(crate) fn calls(&self, name: &str) -> bool {
-        self.lexemes
-            .windows(2)
-            .any(|it| it[0].token_text() == name && matches!(it[1].token_text(), "(" | "()"))
+        self.calls.contains_key(name)
     }
 
     /// Returns the names that occur outside of function signatures.
@@ -176,6 +202,64 @@ impl Outline {
         let mut calls =
             (1..self.lexemes.len()).filter(|it| text(*it) == name && text(it + 1) == "(");
         calls.any(|call| text(call - 1) == "." || has_comma(call + 1))
+    }
+
+    /// Returns the index of each single token that a call passes as this argument.
+    pub(crate) fn plain_arguments(&self, function: &str, position: usize) -> Vec<usize> {
+        let text = |index: usize| token_text_at(&self.lexemes, index);
+        let mut arguments = Vec::new();
+        for &name in self.calls.get(function).into_iter().flatten() {
+            if self.is_in_signature(name) {
+                continue;
+            }
+            let mut index = name + 2;
+            let mut commas = 0;
+            while commas < position && index < self.closing[name + 1] {
+                commas += usize::from(text(index) == ",");
+                index = self.closing[index] + 1;
+            }
+            if index < self.closing[name + 1] && matches!(text(index + 1), "," | ")") {
+                arguments.push(index);
+            }
+        }
+        arguments
+    }
+
+    /// Returns the strings that reach a function's first argument, directly or through constants
+    /// and the parameters of helpers.
+    pub(crate) fn first_arguments(&self, function: &str) -> Vec<&str> {
+        let mut strings = Vec::new();
+        let mut visited = BTreeSet::new();
+        let mut arguments = self.plain_arguments(function, 0);
+        let mut next = 0;
+        while let Some(&index) = arguments.get(next) {
+            next += 1;
+            let Lexeme { kind, text, .. } = &self.lexemes[index];
+            if *kind == Kind::String {
+                strings.push(text.as_str());
+            } else if let Some(helper) = self.function_at(index)
+                && let Some(position) = helper.parameters.iter().position(|name| name == text)
+            {
+                if visited.insert((helper.start, position)) {
+                    arguments.extend(self.plain_arguments(&helper.name.text, position));
+                }
+            } else if let Some([range]) = self.definitions.get(text).map(Vec::as_slice)
+                && let [_, _, value] = &self.lexemes[range.clone()]
+                && value.kind == Kind::String
+            {
+                strings.push(&value.text);
+            }
+        }
+        strings
+    }
+
+    /// Returns a function and all functions that it uses directly or indirectly.
+    pub(crate) fn functions_reachable_from(&self, function: &Function) -> Vec<&Function> {
+        let names = self.reachable_from(function).into_iter().map(Lexeme::token_text);
+        let names: BTreeSet<_> = names.filter(|name| self.defines(name)).collect();
+        let is_used =
+            |other: &&Function| other.start == function.start || names.contains(&*other.name.text);
+        self.functions.iter().filter(is_used).collect()
     }
 
     /// Returns the tokens of a function's body, plus those of every function and constant that it

@@ -5,6 +5,7 @@ mod execution;
 mod formats;
 mod metering;
 mod properties;
+mod spelling;
 
 use quorate_core::Language;
 use quorate_scenario::{Scenario, decode};

@@ -11,7 +11,7 @@
 use std::borrow::Cow;
 use std::sync::OnceLock;
 
-use quorate_core::{AnyProtocol, PooledString, ProtocolSource, phrase, text};
+use quorate_core::{AnyProtocol, PerLanguage, PooledString, ProtocolSource, phrase, text};
 
 use crate::address::scenario_text;
 use crate::deflate::is_base64_char;
@@ -40,6 +40,19 @@ pub struct Compiler {
     pub compile: fn(&str, &str) -> CompileResult,
     /// Decompresses and compiles the source code from [`ProtocolSource::encoded`].
     pub compile_packed: fn(&str) -> CompileResult,
+    /// See [`unlisted_kinds`].
+    pub unlisted_kinds: fn(&dyn AnyProtocol) -> &'static [&'static str],
+    /// See [`property_warnings`].
+    pub property_warnings: fn(&dyn AnyProtocol, Host) -> Vec<PerLanguage<String>>,
+}
+
+/// The program that executes a protocol and produces a verdict.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Host {
+    /// A single run, or randomized testing.
+    Simulator,
+    /// A search in which clocks do not advance.
+    ModelChecker,
 }
 
 /// Resolves the IDs that are not among the protocols passed to [`decode`](crate::decode).
@@ -71,6 +84,18 @@ pub struct CompileError {
 /// call has an effect.
 pub fn set_compiler(compiler: Compiler) {
     COMPILER.get_or_init(|| compiler);
+}
+
+/// The message kinds that a script never sends, but that released links and options may name.
+#[must_use]
+pub fn unlisted_kinds(protocol: &dyn AnyProtocol) -> &'static [&'static str] {
+    COMPILER.get().map_or(&[], |compiler| (compiler.unlisted_kinds)(protocol))
+}
+
+/// The warnings to show beside a verdict on a user's properties.
+#[must_use]
+pub fn property_warnings(protocol: &dyn AnyProtocol, host: Host) -> Vec<PerLanguage<String>> {
+    COMPILER.get().map_or_else(Vec::new, |compiler| (compiler.property_warnings)(protocol, host))
 }
 
 /// Installs the resolver. Only the first call has an effect.

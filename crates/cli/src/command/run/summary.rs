@@ -80,6 +80,7 @@ pub(super) fn print(runs: &[CompletedRun], status: Status, globals: &GlobalOptio
             reasons.join(tr!(globals.language, "; "))
         }
     };
+    runs.iter().for_each(|run| run.report.warnings.print(out));
     out.verdict(status, &reason);
 }
 

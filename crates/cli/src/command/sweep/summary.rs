@@ -70,6 +70,7 @@ pub(in crate::command) fn print(
             count = report.unknown_histories,
         );
     }
+    report.warnings.print(out);
     out.verdict(status, &verdict);
 }
 

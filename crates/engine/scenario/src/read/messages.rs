@@ -10,6 +10,7 @@ use quorate_simulator::{
 use super::action::{ActionParser, ParticipantKind, too_many_links};
 use super::cursor::Cursor;
 use super::value;
+use crate::custom::unlisted_kinds;
 use crate::error::{BoxedError, ScenarioError};
 use crate::error_detail::ErrorDetail;
 use crate::limits::PATTERN_PAIRS_MAX;
@@ -148,7 +149,8 @@ impl ActionParser {
         let kinds = || message_kinds(self.setup.protocol.meta());
         let unknown =
             || ErrorDetail::unknown_choice(phrase!("message kind"), token.text, &mut kinds());
-        let kind = kinds().find(|kind| *kind == token.text);
+        let unlisted = unlisted_kinds(self.setup.protocol).iter().copied();
+        let kind = kinds().chain(unlisted).find(|kind| *kind == token.text);
         let kind = kind.ok_or_else(|| ScenarioError::at(token, unknown()))?;
         Ok(MessagePattern { from, to, kind: Some(kind) })
     }
