@@ -217,6 +217,21 @@ fn tests_do_not_pass_if_a_property_was_not_checked() {
     assert_eq!(page.evaluate("return !!document.querySelector('.test-passed')"), false);
 }
 
+#[test]
+fn a_doubtful_pass_has_a_warning() {
+    let page = open_editor("#/editor");
+    let code = "fn on_start() { this.status = 1; }\n\
+                fn invariant_idle(nodes) { nodes[0].status != 1 }\n";
+    paste(&page, code);
+    page.find("button", "Run").click();
+    page.wait_for_text("rename your field");
+    page.find("button", "Test").click();
+    page.wait_until(
+        "a pass with a warning",
+        "return !!document.querySelector('.is-warning + .test-passed')",
+    );
+}
+
 mod smoke {
     use super::*;
 

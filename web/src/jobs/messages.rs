@@ -151,6 +151,9 @@ pub(crate) struct RandomTestReport {
     /// For each property that some run did not check, an explanation in each language.
     #[serde(default)]
     pub(crate) not_checked: Vec<PerLanguage<String>>,
+    /// The reasons to doubt the verdicts on a user's properties.
+    #[serde(default)]
+    pub(crate) warnings: Vec<Translations>,
 }
 
 /// The phase of randomized testing.
@@ -193,6 +196,9 @@ pub(crate) struct ModelCheckReport {
     pub(crate) violation: Option<ModelCheckViolation>,
     /// The ID of each property whose check was skipped, with the reason.
     pub(crate) not_checked: Vec<(String, Translations)>,
+    /// The reasons to doubt the verdicts on a user's properties.
+    #[serde(default)]
+    pub(crate) warnings: Vec<Translations>,
     /// True if a skipped check leaves the result of even a complete search unknown.
     pub(crate) is_inconclusive: bool,
     /// The bounds of the search.

@@ -3,6 +3,7 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
 use quorate_model_checker::{Bound, Exploration, Limits, Search, StateSpace, Status};
+use quorate_scenario::custom::{Host, property_warnings};
 use quorate_scenario::{Scenario, decode, script};
 
 use super::messages::ModelCheckViolation;
@@ -95,6 +96,7 @@ impl Job for ModelCheckJob {
             may_be_vacuous: self.exploration.success_case().is_some_and(|it| !it.is_reached),
             violation: self.violation(),
             not_checked: not_checked.collect(),
+            warnings: property_warnings(self.scenario.setup.protocol, Host::ModelChecker),
             is_inconclusive: self.exploration.is_inconclusive(),
             bounds: Language::ALL.map(|language| scope.describe_bounds(language)),
             unmodeled: Language::ALL.map(|language| scope.describe_unmodeled(language)),

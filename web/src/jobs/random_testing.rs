@@ -3,6 +3,7 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, text};
 use quorate_random_testing::{Phase, RandomTest, Search};
+use quorate_scenario::custom::{Host, property_warnings};
 use quorate_scenario::{Scenario, decode, script};
 use quorate_simulator::{FaultIntensity, Setup, property_id};
 
@@ -80,6 +81,7 @@ impl Job for RandomTestJob {
             coverage: progress.coverage as u64,
             violation: self.violation(),
             not_checked: not_checked.collect(),
+            warnings: property_warnings(self.setup.protocol, Host::Simulator),
         })
     }
 }

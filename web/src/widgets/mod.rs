@@ -19,6 +19,7 @@ mod section_tabs;
 mod tab_list;
 mod terms;
 mod text_box;
+mod verdict_warnings;
 
 pub(crate) use bug_text::{bug_sentences, bug_text};
 pub(crate) use buttons::{FileButton, SubmitButton};
@@ -40,3 +41,4 @@ pub(crate) use section_tabs::SectionTabs;
 pub(crate) use tab_list::{TabItem, tab_list};
 pub(crate) use terms::{marked_text, step_text, terms_of};
 pub(crate) use text_box::TextBox;
+pub(crate) use verdict_warnings::verdict_warnings;

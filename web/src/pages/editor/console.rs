@@ -1,8 +1,9 @@
 //! The panel below the code, with the console and the results of randomized testing.
 
 use quorate_core::{Argument, Language, NodeId, Phrase, Tick, phrase, tr};
-use quorate_custom_protocol::{Diagnostic, printed, run_warnings, warnings};
+use quorate_custom_protocol::{Diagnostic, printed, property_warnings, run_warnings, warnings};
 use quorate_player::{Command, Session, Target};
+use quorate_scenario::custom::Host;
 use quorate_simulator::Event;
 use web_sys::Element;
 use yew::{
@@ -120,11 +121,13 @@ fn Console(props: &ConsoleProps) -> Html {
     }
 }
 
-/// Lists the parts of the running code that have no effect, and its comparisons with `()` so far.
+/// Lists the warnings from compiling the running code, and from running it so far.
 pub(super) fn code_warnings(sim: &SimulatorContext) -> Html {
     let protocol = sim.session.read(|session| session.world().setup().protocol);
     let from_run = sim.session.read(|session| run_warnings(session.world().processes()));
-    warning_list(warnings(protocol).iter().chain(&from_run), sim.language())
+    let doubts = property_warnings(protocol, Host::Simulator);
+    let doubts = doubts.iter().map(|(_, warning)| warning);
+    warning_list(doubts.chain(warnings(protocol)).chain(&from_run), sim.language())
 }
 
 pub(super) fn warning_list<'a>(

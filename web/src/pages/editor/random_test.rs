@@ -7,7 +7,7 @@ use yew::{Html, component, html};
 use super::workspace::{TEST_RUNS, Workspace, use_workspace};
 use crate::jobs::{JobReport, RandomTestPhase, RandomTestReport};
 use crate::state::use_app;
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, icon, verdict_warnings};
 
 #[component]
 pub(super) fn RandomTest() -> Html {
@@ -49,6 +49,7 @@ pub(super) fn RandomTest() -> Html {
                 for explanation in not_checked {
                     <p class="note is-warning">{ &explanation[language] }</p>
                 }
+                { report.map(|report| verdict_warnings(&report.warnings, language)) }
                 if has_passed {
                     <p class="test-passed flex-row">{ icon(Icon::Check) }{ &label }</p>
                 }

@@ -5,13 +5,14 @@ mod bugs;
 
 use quorate_core::{Argument, Phrase, PropertyKind, phrase, text, tr};
 use quorate_player::{Command, Session, Target, has_occurred};
+use quorate_scenario::custom::{Host, property_warnings};
 use quorate_simulator::{PropertyStatus, Verdict, ViolationSite};
 use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 
 use super::verify::find_bug_button;
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::widgets::{Icon, code_spans, icon};
+use crate::widgets::{Icon, code_spans, icon, verdict_warnings};
 use bugs::{bugs, jump_to_bugs};
 
 /// Lists all properties, violated ones first.
@@ -45,6 +46,7 @@ pub(crate) fn PropertiesPanel() -> Html {
             text!("{count} property holds" | "{count} properties hold", count = holding_count);
         ("summary is-good", Icon::Check, text)
     };
+    let protocol = sim.session.read(|session| session.world().setup().protocol);
     let body = use_node_ref();
     use_effect_with((body.clone(), violated_count > 0), |(body, is_violated)| {
         if let Some(body) = body.cast::<Element>().filter(|_| *is_violated) {
@@ -58,6 +60,7 @@ pub(crate) fn PropertiesPanel() -> Html {
                 <p {class} role="status">{ icon(symbol) }{ summary.render(sim.language()) }</p>
                 { jump_to_bugs(&sim) }
             </div>
+            { verdict_warnings(&property_warnings(protocol, Host::Simulator), sim.language()) }
             if violated_count == 0 {
                 { find_bug_button(&sim) }
             }

@@ -18,7 +18,7 @@ use crate::jobs::{
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::counterexample::{Viewer, use_viewer};
-use crate::widgets::{Icon, NumberField, SelectField, edit, icon};
+use crate::widgets::{Icon, NumberField, SelectField, edit, icon, verdict_warnings};
 
 /// The maximum cluster size. The state space of a larger cluster is too big to search in a browser.
 const NODES_MAX: u16 = 7;
@@ -319,6 +319,7 @@ fn scope(sim: &SimulatorContext, report: &ModelCheckReport) -> Html {
     });
     html! {
         <>
+            { verdict_warnings(&report.warnings, language) }
             { for skipped }
             <p class="faint">{ tr!(sim, "Bounds: ") }{ &report.bounds[language] }</p>
             <p class="faint">{ tr!(sim, "Not modeled: ") }{ &report.unmodeled[language] }</p>

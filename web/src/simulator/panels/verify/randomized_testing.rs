@@ -14,7 +14,7 @@ use crate::jobs::{
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::counterexample::{Viewer, use_viewer};
-use crate::widgets::{NumberField, SelectField, edit};
+use crate::widgets::{NumberField, SelectField, edit, verdict_warnings};
 
 /// The default number of seeds, which matches `quorate hunt`.
 const DEFAULT_SEEDS: u64 = 100_000;
@@ -140,6 +140,7 @@ pub(super) fn details(sim: &SimulatorContext, state: &JobState) -> Option<Html> 
     let (rate, rate_count) = (phrase!("events per second"), report.events);
     Some(html! {
         <>
+            { verdict_warnings(&report.warnings, sim.language()) }
             for explanation in &report.not_checked {
                 <p class="note is-warning">{ &explanation[sim.language()] }</p>
             }
