@@ -382,8 +382,9 @@ fn eventually_ring_stabilizes(nodes) {
 /// zh: 只要查找的最后一个节点的后继正确，查找给出的就是键的所有者。每一跳都选用键之前的最后一个
 /// zh: finger；节点只处理前驱之后的键。
 fn invariant_lookups_find_owner(nodes, event) {
+    if event.type != "send" { return true; }
     let msg = event.msg;
-    if event.type != "send" || (msg.lookup == () && msg.type != "Served") { return true; }
+    if msg.lookup == () && msg.type != "Served" { return true; }
     let node = nodes[event.node];
     if msg.type == "Get" || node.role != "member" { return true; }
     let after = node.position + 1;
@@ -408,6 +409,7 @@ fn invariant_lookups_find_owner(nodes, event) {
 /// Finger i is the result of a lookup of ID + 2^i. No neighbor points to a node after its Leave.
 /// zh: 第 i 个 finger 是查找 ID + 2^i 的结果。相邻节点收到 Leave 后，不再指向退出的节点。
 fn invariant_pointers_are_updated(nodes, event) {
+    if event.type !in ["start", "receive"] { return true; }
     let msg = event.msg;
     if event.type == "receive" && msg.finger == () && msg.type != "Leave" { return true; }
     let node = nodes[event.node];
@@ -436,7 +438,8 @@ fn eventually_lookups_and_joins_end(nodes) {
 /// Each command starts its operation.
 /// zh: 每条命令都会启动相应的操作。
 fn invariant_commands_take_effect(nodes, event) {
-    if event.type in ["command"] { this.is_used = true; }
+    if event.type !in ["start", "command"] { return true; }
+    if event.type == "command" { this.is_used = true; }
     if event.type == "start" {
         return this.is_used ?? not_applicable(t("no command has been given", "尚未执行任何命令"));
     }

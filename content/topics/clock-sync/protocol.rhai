@@ -107,22 +107,30 @@ fn correct(t1, t2, t3, t4) {
 /// Just after a correction, the error is at most half the delay, plus rounding and drift.
 /// zh: 刚校正完时，误差不超过往返延迟的一半加上舍入误差和漂移。
 fn invariant_error_bound(nodes, event) {
+    if event.type !in ["start", "command", "timer", "receive"] { return true; }
+    if event.type == "start" { return this.no_new_sample(); }
     // The server's clock defines the true time, so setting it invalidates the open exchanges.
     // zh: 真实时间以服务器的时钟为准，所以拨动它会使进行中的往返失效。
     if nodes[SERVER].offset != this.offset { this.set_at = event.time; }
     this.offset = nodes[SERVER].offset;
     if event.type in ["command", "timer"] { this[`sent ${event.node}`] = event.time; }
-    if event.type != "receive" { return true; }
+    if event.type != "receive" { return this.no_new_sample(); }
     let s = this.measure(nodes, event);
     if this.set_at != () && this.set_at >= (this[`sent ${event.node}`] ?? 0) {
         return not_applicable(t("the server's clock was set during the exchange",
             "服务器的时钟在往返期间被拨动过"));
     }
+    if s == () { return this.no_new_sample(); }
+    this.is_used = true;
     // Readings are whole milliseconds, and a clock may drift by 1% during the exchange.
     // zh: 读数精确到毫秒，且一次往返期间时钟最多漂移 1%。
-    if s == () || abs(s.error) <= s.bound + 2 + abs(s.t4 - s.t1) / 99 { return true; }
+    if abs(s.error) <= s.bound + 2 + abs(s.t4 - s.t1) / 99 { return true; }
     t(`${name(event.node)}'s error is ${signed(s.error)}, but its bound is ±${s.bound} ms`,
         `${name(event.node)} 的误差为 ${signed(s.error)}，而上界是 ±${s.bound} ms`)
+}
+
+fn no_new_sample() {
+    this.is_used ?? not_applicable(t("no correction has been measured", "尚未测量到任何校正"))
 }
 
 /// A correction leaves a clock ahead by at least 90% of its bound.
@@ -159,9 +167,9 @@ fn invariant_requests_are_answered(nodes, event) {
     if event.type !in ["start", "command", "timer", "receive"] { return true; }
     let sent = event.messages_sent.len();
     if event.node != SERVER {
-        if event.type in ["receive"] { return true; }
+        if event.type == "receive" { return true; }
         let is_scheduled = event.timers_changed.poll != ();
-        return is_scheduled == setting("auto") && (sent == 1 || event.type in ["start"]);
+        return is_scheduled == setting("auto") && (sent == 1 || event.type == "start");
     }
     let waiting = this.waiting ?? 0;
     this.waiting = 0;

@@ -103,8 +103,9 @@ fn invariant_external_consistency(nodes, event) {
 /// A command's transaction gets a timestamp between its start and its reply, in true time.
 /// zh: 由命令发起的事务，其时间戳介于它开始与响应的真实时间之间。
 fn invariant_timestamp_within_commit(nodes, event) {
+    if event.type !in ["start", "command", "timer", "send"] { return true; }
     if event.type in ["command", "timer"] { this.note_starts(nodes[event.node], event.time); }
-    if event.type !in ["start", "send"] || event.msg == () || !is_entered(event.msg.txn) {
+    if event.type != "send" || !is_entered(event.msg.txn) {
         return this.is_used ?? not_applicable(t("no command's transaction has committed",
             "尚无命令发起的事务提交"));
     }
@@ -121,7 +122,7 @@ fn invariant_timestamp_within_commit(nodes, event) {
 fn invariant_no_commit_is_stuck(nodes, event) {
     if event.type !in ["start", "receive", "command", "timer"] { return true; }
     let key = name(event.node);
-    if event.type in ["start"] {
+    if event.type == "start" {
         this[key] = #{ open: 0, timers: #{}, txn: nodes[event.node].disk.txn };
     }
     let it = this[key];
@@ -146,7 +147,8 @@ fn invariant_no_commit_is_stuck(nodes, event) {
 /// A scheduled commit stays in line until the server's clock reaches its time.
 /// zh: 定时提交按时间排队，直到服务器的时钟走到给定的读数。
 fn invariant_schedule_is_kept(nodes, event) {
-    if event.type !in ["start", "command"] || event.command?.clock == () {
+    if event.type !in ["start", "command"] { return true; }
+    if event.command?.clock == () {
         return this.is_used ?? not_applicable(t("no commit has been scheduled", "尚未安排定时提交"));
     }
     this.is_used = true;

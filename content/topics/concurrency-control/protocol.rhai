@@ -216,7 +216,7 @@ fn next_command(id) {
     let command = this.txns[id].queue.get(0);
     if command == () { this.txns[id].waits = (); return; }
     let status = this.txns[id].status;
-    if status == "ended" || (status == "failed" && command.type in ["begin"]) {
+    if status == "ended" || (status == "failed" && command.type == "begin") {
         this.txns[id] += #{ status: "open", reads: [], writes: #{}, seen: #{}, undo: #{} };
         this.begin_at_latest(id);
     }
@@ -543,11 +543,11 @@ fn invariant_commands_run(nodes, event) {
     this.waiting = db.txns.filter(|txn| txn.waits != ()).len();
     let timer = event.timers_changed.detect;
     if timer != () || event.name != () { this.has_backlog = timer == [1, 1]; }
-    if event.type in ["start"] { this.has_backlog = true; }
+    if event.type == "start" { this.has_backlog = true; }
     for key in this.queues.keys() {
         let id = parse_int(key);
         let length = db.txns.get(id)?.queue?.len() ?? 0;
-        if event.type in ["start"] && length != this.queues[key].len() { this.has_gap = true; }
+        if event.type == "start" && length != this.queues[key].len() { this.has_gap = true; }
         if this.has_gap || this.has_backlog == true || this.queues[key].is_empty() { continue; }
         let wanted = this.queues[key][0].key;
         let others = db.txns.filter(|txn, index| index != id);
@@ -567,7 +567,7 @@ fn is_expected(result, event) {
     if command == () { return false; }
     this.queues[key].shift();
     let seen = this[key] ?? #{};
-    if seen.failed == true && command.type !in ["begin"] {
+    if seen.failed == true && command.type != "begin" {
         if command.key == () { this[key] = (); }
         return result.op == "skip";
     }

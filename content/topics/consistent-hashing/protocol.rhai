@@ -287,8 +287,9 @@ fn invariant_views_follow_keys(nodes, event) {
 /// reads go to the member at the shortest clockwise distance from the key.
 /// zh: 执行命令后，节点按要求加入、退出或保存了键。它的键和读请求都发往顺时针方向离键最近的成员。
 fn invariant_commands_take_effect(nodes, event) {
-    if event.type in ["command"] { this.is_used = true; }
-    if event.type in ["start"] {
+    if event.type !in ["start", "command"] { return true; }
+    if event.type == "command" { this.is_used = true; }
+    if event.type == "start" {
         return this.is_used ?? not_applicable(t("no command has been given", "尚未执行任何命令"));
     }
     let disk = nodes[event.node].disk;

@@ -147,7 +147,8 @@ fn invariant_increments_count(nodes, event) {
 /// A sync sends the sender's whole state to the chosen replica.
 /// zh: 同步会把发送方的完整状态发给指定的副本。
 fn invariant_sync_sends_state(nodes, event) {
-    if event.type !in ["start", "command"] || event.command?.peer == () {
+    if event.type !in ["start", "command"] { return true; }
+    if event.command?.peer == () {
         return this.is_used ?? not_applicable(t("no sync has been requested", "尚未执行同步命令"));
     }
     this.is_used = true;

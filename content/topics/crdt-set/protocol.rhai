@@ -199,7 +199,7 @@ fn invariant_no_resurrection(nodes) {
 /// An add stays in effect until a remove observes it, so it wins over a concurrent remove.
 /// zh: 一次添加在被某次删除观察到之前一直有效，因此添加优先于并发的删除。
 fn invariant_add_wins(nodes, event) {
-    if event.type != "arrive" && event.type !in ["receive", "command"] { return true; }
+    if event.type !in ["arrive", "receive", "command"] { return true; }
     let replica = name(event.node);
     let tags = nodes[event.node].tags;
     let before = this[replica] ?? [];
@@ -241,7 +241,8 @@ fn invariant_replies_match(nodes, event) {
 /// A sync sends the sender's whole state to the chosen replica.
 /// zh: 同步会把发送方的完整状态发给指定的副本。
 fn invariant_sync_sends_state(nodes, event) {
-    if event.type !in ["start", "command"] || event.command?.peer == () {
+    if event.type !in ["start", "command"] { return true; }
+    if event.command?.peer == () {
         return this.is_used ?? not_applicable(t("no sync has been requested", "尚未执行同步命令"));
     }
     this.is_used = true;

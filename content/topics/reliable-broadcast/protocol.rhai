@@ -90,6 +90,7 @@ fn invariant_no_duplication(nodes, event) {
 /// A node delivers each message that it is asked to broadcast.
 /// zh: 节点最终会交付每一条交给它广播的消息。
 fn eventually_validity(nodes, event) {
+    if event.type !in ["request", "arrive", "command", "deliver"] { return true; }
     if event.type == "request" { this[event.request.id] = false; }
     if event.type == "arrive" && event.request.id in this { this[event.request.id] = true; }
     // A command's message stays pending until its sender delivers it.

@@ -223,7 +223,8 @@ fn invariant_reports_are_kept(nodes) {
 /// A command starts a new election, which skips only nodes that were reported as crashed.
 /// zh: 命令会发起新的选举，其中只跳过被报告为宕机的节点。
 fn invariant_commands_take_effect(nodes, event) {
-    if event.type in ["command"] { this.is_used = true; }
+    if event.type !in ["start", "command"] { return true; }
+    if event.type == "command" { this.is_used = true; }
     if event.type == "start" {
         return this.is_used ?? not_applicable(t("no command has been given", "尚未执行任何命令"));
     }

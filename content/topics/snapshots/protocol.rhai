@@ -145,6 +145,7 @@ fn invariant_money_is_conserved(nodes) {
 /// The initiator eventually collects every snapshot that it starts.
 /// zh: 发起者最终会收齐它发起的每一次快照。
 fn eventually_snapshot_completes(nodes, event) {
+    if event.type !in ["start", "crash", "timer", "command", "receive"] { return true; }
     // In a property, `this` persists. Here it lists the initiators that are waiting, oldest first.
     // zh: 性质中的 `this` 在事件之间保留，这里按先后顺序记录仍在等待的发起者。
     this.waiting = this.waiting ?? [];

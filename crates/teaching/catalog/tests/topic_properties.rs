@@ -6,8 +6,9 @@ use std::collections::BTreeSet;
 use quorate_catalog::examples_of;
 use quorate_core::time::SECOND;
 use quorate_core::{Language, PropertyKind, Tick};
-use quorate_custom_protocol::{compile, final_state};
+use quorate_custom_protocol::{compile, final_state, property_warnings};
 use quorate_protocol_harness::{play, play_and_record, violations};
+use quorate_scenario::custom::Host;
 use quorate_scenario::{Scenario, opening};
 use quorate_simulator::{Action, NetworkChange, PropertyStatus, Run, Setup, Timestamp, Verdict};
 
@@ -79,6 +80,22 @@ fn each_property_detects_a_mistake_in_a_lesson_or_opening() {
     });
 }
 
+/// A copy is a user's code, so it receives whole nodes, and its event types are audited.
+#[test]
+fn an_unedited_copy_has_the_same_verdicts_and_no_warnings() {
+    for_each_topic(|topic, protocol| {
+        let copy = compile(protocol.source().expect("Rhai code").code).expect("valid code");
+        let statuses = |run: Run| Vec::from_iter(run.world().results().map(|it| it.status.id()));
+        for lesson in examples_of(topic.id) {
+            let mut scenario = scenario(lesson.script());
+            let expected = statuses(play(&scenario));
+            scenario.setup.protocol = copy;
+            assert_eq!(statuses(play(&scenario)), expected, "{}", lesson.id);
+        }
+        assert_eq!(property_warnings(copy, Host::ModelChecker), []);
+    });
+}
+
 #[test]
 fn the_delay_bound_covers_the_opening_and_the_lessons() {
     for_each_topic(|topic, protocol| {
@@ -144,6 +161,8 @@ fn a_property_that_checks_nothing_gives_the_reason() {
         (write_skew, "Serializable CommandsRun", "no transaction has been entered"),
         (write_skew, "NoOverdraft", "T2 overdrew"),
         (open, "Serializable", "still open"),
+        ("1.clock-sync.n2.d700~30000.end", "ErrorBound", "no correction"),
+        ("clock-sync auto=0~1s end", "ErrorBound", "no correction"),
         (no_gossip, "Convergence", "gossip is off"),
         ("crdt-set durable=1~1s end", "RepliesMatch", "waits for the disk"),
         (lying_commander, "Validity", "the commander is a traitor"),

@@ -80,6 +80,17 @@ fn the_code_has_no_warnings_and_declares_the_listed_bugs() {
 }
 
 #[test]
+fn the_code_creates_every_listed_message() {
+    for_each_topic(|_, protocol| {
+        let code = protocol.source().expect("Rhai code").code;
+        for kind in protocol.meta().message_kinds.iter().filter(|kind| kind.id != "other") {
+            let name = kind.label.as_str(Language::English);
+            assert!(code.contains(&format!("type: \"{name}\"")), "{name}");
+        }
+    });
+}
+
+#[test]
 fn every_topic_is_on_the_protocols_page() {
     for_each_topic(|topic, _| {
         let is_listed = quorate_catalog::families().any(|it| it.protocols.contains(&topic.id));
