@@ -5,8 +5,12 @@ use std::path::PathBuf;
 
 use quorate_catalog::{PROTOCOLS, example, find};
 use quorate_core::Language;
+use quorate_core::time::SECOND;
 use quorate_protocol_harness::manual::code_blocks;
-use quorate_scenario::decode;
+use quorate_protocol_harness::{play, violations};
+use quorate_scenario::custom::{Host, property_warnings};
+use quorate_scenario::{decode, opening};
+use quorate_simulator::Timestamp;
 use quorate_tests::{repository, tracked_files};
 
 /// Returns the path and text of the READMEs and every manual page.
@@ -52,4 +56,25 @@ fn manual_scenarios_parse() {
         }
     }
     assert!(count > 20, "only {count} scenarios were found");
+}
+
+/// Some mistakes, such as a closure that uses its receiver, show only at run time.
+#[test]
+fn manual_rhai_examples_pass() {
+    quorate_catalog::install();
+    let mut count = 0;
+    for (path, page) in pages() {
+        for code in code_blocks(&page, "rhai") {
+            let protocol = quorate_custom_protocol::compile(code).expect(code);
+            let mut scenario = opening(protocol, 1).expect(code);
+            // This is after the default deadline.
+            scenario.end = Some(Timestamp::at(6 * SECOND));
+            let run = play(&scenario);
+            assert!(run.world().passes(), "{}: {:?}\n{code}", path.display(), violations(&run));
+            let warnings = property_warnings(protocol, Host::Simulator);
+            assert!(warnings.is_empty(), "{}: {warnings:?}", path.display());
+            count += 1;
+        }
+    }
+    assert!(count >= 10, "only {count} examples were found");
 }
