@@ -1,15 +1,12 @@
 //! Whether a set of processors has formed its ring, and has delivered its messages.
 
 use quorate_core::status::RingStatus;
-use quorate_core::{Cluster, NodeId, NodeSet};
+use quorate_core::{Cluster, NodeId};
 
-use crate::{Monitor, Phase, Totem};
+use crate::message::RingId;
+use crate::{Phase, Totem};
 
-pub(crate) fn status(
-    monitor: &Monitor,
-    cluster: &Cluster<'_, Totem>,
-    nodes: &[NodeId],
-) -> RingStatus {
+pub(crate) fn status(cluster: &Cluster<'_, Totem>, nodes: &[NodeId]) -> RingStatus {
     let processors = nodes.iter().filter_map(|node| cluster.volatile(*node));
     let processors: Vec<&Totem> = processors.filter(|it| !it.has_left).collect();
     let mut status = RingStatus {
@@ -31,18 +28,15 @@ pub(crate) fn status(
         status.rings += 1;
         status.waiting = status.waiting.saturating_sub(ring.members.len());
         status.undelivered += sent.saturating_sub(delivered) as usize;
-        status.has_diverged |= have_diverged(monitor, ring.members, ring.id.code());
+        status.has_diverged |=
+            members().any(|member| earlier_messages(member).ne(earlier_messages(representative)));
     }
     status
 }
 
-/// True if only some of a ring's members have delivered a message of another ring. Totem does not
-/// transfer such messages when rings merge.
-fn have_diverged(monitor: &Monitor, members: NodeSet, ring: u64) -> bool {
-    let earlier = monitor.configurations.iter().filter(|(id, _)| *id != ring);
-    let mut messages = earlier.flat_map(|(_, it)| it.messages.iter().flatten());
-    messages.any(|message| {
-        let lacking = members.difference(message.delivered_by);
-        !lacking.is_empty() && lacking != members
-    })
+/// The messages of earlier rings that a processor has delivered since it started. Totem does not
+/// transfer them when rings merge, or after a restart.
+fn earlier_messages(processor: &Totem) -> impl Iterator<Item = (RingId, u64)> {
+    let messages = processor.log.iter().map(|message| (message.ring, message.seq));
+    messages.take_while(|(ring, _)| *ring != processor.ring.id)
 }

@@ -204,3 +204,12 @@ fn the_cluster_view_labels_slow_links() {
         [499, 501].map(|time| count(&Picture::new("bully/slow", "", time, &["cluster"]).1));
     assert_eq!(counts, [0, 4]);
 }
+
+#[test]
+fn a_replica_is_stale_only_if_another_has_a_newer_version() {
+    for (second_write, note) in [("~20 Y C S2", "version"), ("", "stale")] {
+        let script =
+            format!("nwr n3 c2 w0 d1 k0 w=1 r=1~0 X A S9~10 cut AB-C~20 X A S1{second_write}");
+        Picture::of_script(&script, 50, &["storage"]).assert_shows("storage/C/x", note);
+    }
+}

@@ -68,3 +68,64 @@ fn election_names_its_trigger() {
     assert!(last_line("raft n3 ~ 1s end", "STARTS_ELECTION").contains("times out"));
     assert!(last_line("raft n3 prevote=1 ~ 1s end", "STARTS_ELECTION").contains("pre-vote"));
 }
+
+/// Checks the last line of each rule. An empty expectation means that the rule never fires.
+fn assert_lines(cases: &[(&str, &str, &str)]) {
+    for (script, rule, expected) in cases {
+        let line = last_line(script, rule);
+        let is_expected = line.contains(expected) && line.is_empty() == expected.is_empty();
+        assert!(is_expected, "{rule} in {script}: {line}");
+    }
+}
+
+#[test]
+fn multi_paxos_counts_only_members_in_a_quorum() {
+    let three = "multi-paxos n5 c2 x1 w0~10 fire A election~200 order A remove E\
+                 ~400 order A remove D";
+    assert_lines(&[
+        (&format!("{three}~600 delay A-BC 40~700 X A S5~800 end"), "CHOSEN", "quorum of 2"),
+        (&format!("{three}~600 delay B-AC 40~700 fire B election~800 end"), "LEADS", "quorum of 2"),
+    ]);
+}
+
+#[test]
+fn a_promise_counts_the_proposals_that_are_known_to_be_chosen() {
+    let script = "multi-paxos n3 c1 w0 d10 k1 electionmin=10s electionmax=10s~10 fire A election\
+                  ~100 cut C-AB~150 X A S5~421 heal~421 fire C election~500 end";
+    assert_lines(&[(script, "PROMISES", "reports 1 accepted proposal from slot 1")]);
+}
+
+#[test]
+fn a_rule_fires_only_where_its_reason_applies() {
+    let jump = "w0~10 fire A election~300 jump B 1000~2500 end";
+    let restart = "three-phase-commit w0~100 X A A3~155 crash A~200 start A~400 end";
+    let resend = "basic-paxos n3 c2 x1 w0~0 drop next BC-A promise~100 X A S1~350 end";
+    assert_lines(&[
+        (&format!("multi-paxos {jump}"), "DISTRUSTS_CLOCK", ""),
+        (&format!("multi-paxos reads=lease {jump}"), "DISTRUSTS_CLOCK", "granted by B"),
+        (restart, "MISSES_VOTES", ""),
+        (restart, "PRESUMES_ABORT", "no precommit"),
+        (resend, "RESENDS", "to B and C"),
+        ("swim~1000 cut ABC-DEF~9000 heal~9122 end", "DOUBTS_DEATH", "as dead, but F only"),
+        ("swim~1000 crash D~3000 end", "DOUBTS_DEATH", ""),
+    ]);
+}
+
+#[test]
+fn an_observer_switches_no_vote() {
+    let (_, record) = play_and_record(&scenario("zab n5 c2 x2 w0 observers=2~30 end"));
+    let switches = record
+        .events
+        .iter()
+        .filter(|event| event.rules.iter().any(|fired| fired.rule.id.starts_with("CHANGES_VOTE")));
+    let highest = switches.filter_map(|event| event.location).max();
+    assert!(highest.is_some_and(|node| node.index() < 3), "{highest:?}");
+}
+
+#[test]
+fn a_site_that_holds_back_its_rumors_reports_no_reply() {
+    let (_, record) = play_and_record(&scenario("rumor mode=pull k0~100 X A S5~1500 end"));
+    let mut replies = Vec::from_iter(&record.events);
+    replies.retain(|event| event.rules.iter().any(|fired| fired.rule.id == "ANSWERS_PULL"));
+    assert!(!replies.is_empty() && replies.iter().all(|event| !event.sent.is_empty()));
+}

@@ -29,8 +29,8 @@ quorate_core::rules! {
         from "Bernstein et al. ch. 7, cooperative termination" marks Rollback =
         "{node} aborts transaction {number} because its log has no record of it";
     IS_BLOCKED(node, number) from "Bernstein et al. ch. 7, blocking" marks Rollback =
-        "{node} is blocked and keeps its lock because the reachable nodes cannot determine the \
-         outcome of transaction {number}";
+        "{node} is blocked and keeps its lock because it has not learned the outcome of \
+         transaction {number}";
     DECIDES_ALONE(node, number, decision) from "Simplified termination by timeouts" marks Rollback =
         "{node} times out and unilaterally decides to {decision} transaction {number}";
     RECOVERS(node, number) from "Bernstein et al. ch. 7, recovery" =

@@ -154,13 +154,16 @@ fn votes_row<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> CellRow {
         let local_vote = entry.prepared.and(disk.owner).into_iter().collect();
         V::known_votes(entry.record, disk.participants).union(local_vote)
     };
-    let local_no_vote = disk.owner.filter(|_| entry.prepared.is_none() && entry.decision.is_some());
+    let unprepared = disk.owner.filter(|_| entry.prepared.is_none() && entry.decision.is_some());
     let cell = |voter: NodeId| {
         // Use the participant's index as the position. Using its node ID would leave a gap for the
         // coordinator, which does not vote.
         let position = Position::Number(voter.index() as u64);
-        let (vote, label, tone) = if site.no_voter.or(local_no_vote) == Some(voter) {
+        let (vote, label, tone) = if site.no_voter == Some(voter) {
             (phrase!("No"), "✗".into(), Tone::Rejection)
+        } else if unprepared == Some(voter) {
+            // The log does not say whether the site voted No or never received the Prepare.
+            (phrase!("Not prepared"), "✗".into(), Tone::Rejection)
         } else if logged_votes.union(site.yes_votes).contains(voter) {
             (phrase!("Yes"), voter.into(), Tone::Success)
         } else {
@@ -168,7 +171,7 @@ fn votes_row<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> CellRow {
         };
         Cell {
             label: Some(label),
-            durable: logged_votes.contains(voter) || local_no_vote == Some(voter),
+            durable: logged_votes.contains(voter) || unprepared == Some(voter),
             tone,
             legend: Some(vote),
             ..Cell::new(position, 0, Value::Phrase(vote))

@@ -129,6 +129,11 @@ impl Variant for ThreePhase {
         if cx.bug(bugs::TERMINATES_BY_TIMEOUT) {
             return Site::broadcast_decision_request(transaction, cx);
         }
+        // Votes are volatile, so a restarted coordinator cannot tell which ones it had received.
+        if cx.me == COORDINATOR && Self::coordinator_may_abort(record(transaction, cx)) {
+            cx.rule(&rules::PRESUMES_ABORT, [cx.me.into(), transaction.into()]);
+            return Self::decide(site, transaction, Decision::Abort, cx);
+        }
         Self::terminate(site, transaction, cx);
     }
 

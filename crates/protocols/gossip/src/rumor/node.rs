@@ -110,7 +110,7 @@ impl Protocol for RumorMongering {
                 self.on_feedback(from, *id, *needed, *counter, cx);
             }
             Message::Pull => {
-                if !self.hot_rumors.is_empty() {
+                if self.has_rumors_to_send(Settings::of(cx)) {
                     cx.rule(&rules::ANSWERS_PULL, [cx.me.into(), from.into()]);
                 }
                 self.send_hot_rumors(from, Settings::of(cx), cx);
@@ -257,7 +257,7 @@ impl RumorMongering {
     /// Pushes to `partner`, pulls from it, or both, depending on the mode.
     fn gossip_with(&mut self, partner: NodeId, settings: Settings, cx: &mut Cx<'_, Self>) {
         self.contact = Contact::Contacted(partner);
-        if settings.mode.pushes() && !self.hot_rumors.is_empty() {
+        if settings.mode.pushes() && self.has_rumors_to_send(settings) {
             cx.rule(&rules::PUSHES, [cx.me.into(), partner.into()]);
             self.send_hot_rumors(partner, settings, cx);
         }
@@ -267,12 +267,15 @@ impl RumorMongering {
         }
     }
 
-    /// Sends all hot rumors. With synchronous cycles, a new rumor is held back until the next
-    /// cycle.
+    fn has_rumors_to_send(&self, settings: Settings) -> bool {
+        self.hot_rumors.iter().any(|rumor| !is_held_back(rumor, settings))
+    }
+
+    /// Sends all hot rumors that are not held back.
     fn send_hot_rumors(&mut self, to: NodeId, settings: Settings, cx: &mut Cx<'_, Self>) {
         let sent_before = self.sent;
         for rumor in &mut self.hot_rumors {
-            if settings.timing == Timing::Synchronous && rumor.fresh {
+            if is_held_back(rumor, settings) {
                 continue;
             }
             cx.send(to, Message::Rumor(rumor.update));
@@ -417,4 +420,9 @@ fn store(rumor: StoredRumor, cx: &mut Cx<'_, RumorMongering>) {
 fn schedule_cycle(first: FirstRound, settings: Settings, cx: &mut Cx<'_, RumorMongering>) {
     let delay = next_round_delay(cx.clock, settings.period, settings.timing, first);
     cx.set_timer(Timer::Cycle, delay);
+}
+
+/// With synchronous cycles, a new rumor waits for the next cycle.
+fn is_held_back(rumor: &HotRumor, settings: Settings) -> bool {
+    settings.timing == Timing::Synchronous && rumor.fresh
 }

@@ -352,6 +352,9 @@ impl Swim {
                 self.on_duplicate_suspicion(member, cx); // A merged list is not a confirmation.
             } else {
                 self.apply_update(Update { member, status, source: from }, cx);
+                if downgrade && self.members.get(member) == Some(status) {
+                    cx.rule(&rules::DOUBTS_DEATH, [cx.me.into(), member.into(), from.into()]);
+                }
             }
         }
     }
@@ -496,9 +499,7 @@ fn log_state_change(update: Update, current: Option<State>, cx: &mut Cx<'_, Swim
         (State::Alive, Some(State::Suspect)) => cx.rule(&rules::TRUSTS_AGAIN, arguments),
         (State::Alive, Some(_)) => cx.rule(&rules::TAKES_BACK, arguments),
         (State::Suspect, _) if source == cx.me => cx.rule(&rules::SUSPECTS, arguments),
-        (State::Suspect, _) => {
-            cx.rule(&rules::HEARS_SUSPICION, [cx.me.into(), member.into(), source.into()]);
-        }
+        (State::Suspect, _) => cx.rule(&rules::HEARS_SUSPICION, arguments),
         (State::Dead, _) if source == cx.me => cx.rule(&rules::DECLARES_DEAD, arguments),
         (State::Dead, _) => cx.rule(&rules::HEARS_OF_DEATH, arguments),
         (State::Left, _) => cx.rule(&rules::HEARS_OF_LEAVE, arguments),

@@ -184,8 +184,15 @@ fn stored(run: &DiagramSource<'_>, node: NodeId, key: Key) -> Tile {
         Tile::new(Look::Pending(Tone::Repair), text).note(tr!(run, "hint for {replicas}"))
     } else if run.nodes().all(|other| versions.covers_all(&read(other))) {
         Tile::new(Look::Solid(Tone::Leader), text).note(tr!(run, "version {stamps}"))
-    } else {
+    } else if run
+        .nodes()
+        .map(read)
+        .any(|other| other.covers_all(&versions) && !versions.covers_all(&other))
+    {
         Tile::new(Look::Quiet, text).note(tr!(run, "stale: {stamps}"))
+    } else {
+        // Other nodes have concurrent versions, but none that is newer.
+        Tile::new(Look::Plain, text).note(tr!(run, "version {stamps}"))
     };
     tile.symbol(value)
 }
@@ -292,7 +299,7 @@ fn possible_quorums(
         quorums.iter().filter(|quorum| intersection(**quorum, write.quorum).is_empty()).count();
     let tone = if misses == 0 { Tone::Success } else { Tone::Rejection };
     (total > 0)
-        .then(|| panel.verdict(tone, tr!(run, "Quorums that miss the write: {misses} of {total}")))
+        .then(|| panel.verdict(tone, tr!(run, "Quorums without overlap: {misses} of {total}")))
 }
 
 fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {

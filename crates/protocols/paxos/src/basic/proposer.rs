@@ -1,7 +1,8 @@
 //! The proposer, which runs both phases and retries with random backoff.
 
 use quorate_core::{
-    Command, Cx, KeyValue, NodeId, Operation, OperationResult, Outcome, SortedMap, StableHash,
+    Command, Cx, KeyValue, NodeId, NodeSet, Operation, OperationResult, Outcome, SortedMap,
+    StableHash,
 };
 
 use super::layout::RoleLayout;
@@ -164,26 +165,26 @@ impl Proposer {
         }
     }
 
-    /// Resends the current request to the acceptors that have not responded.
+    /// Resends the current request to the acceptors whose promise or vote is missing.
     pub(super) fn on_resend(
         &mut self,
         voters: &[NodeId],
         layout: RoleLayout,
         cx: &mut Cx<'_, BasicPaxos>,
     ) {
-        let (unresponsive, message): (Vec<_>, _) = match &self.phase {
+        let (missing, message): (NodeSet, _) = match &self.phase {
             Phase::Idle | Phase::BackingOff => return,
             Phase::Preparing { id, promises } => {
-                let unresponsive = layout.acceptors().filter(|node| !promises.contains_key(node));
-                (unresponsive.collect(), Message::Prepare { id: *id })
+                let missing = layout.acceptors().filter(|node| !promises.contains_key(node));
+                (missing.collect(), Message::Prepare { id: *id })
             }
             Phase::Accepting { proposal } => {
-                let unresponsive = layout.acceptors().filter(|node| !voters.contains(node));
-                (unresponsive.collect(), Message::Accept { proposal: *proposal })
+                let missing = layout.acceptors().filter(|node| !voters.contains(node));
+                (missing.collect(), Message::Accept { proposal: *proposal })
             }
         };
-        cx.rule(&rules::RESENDS, [cx.me.into(), unresponsive.len().into()]);
-        for acceptor in unresponsive {
+        cx.rule(&rules::RESENDS, [cx.me.into(), missing.into()]);
+        for acceptor in missing.iter() {
             cx.send(acceptor, message.clone());
         }
         self.schedule_resend(cx);

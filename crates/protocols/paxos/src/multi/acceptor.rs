@@ -47,9 +47,10 @@ impl MultiPaxos {
         let unexecuted =
             disk.accepted.proposals_after(first_slot.saturating_sub(1).max(self.last_executed));
         let accepted: Vec<_> = unexecuted.map(|(slot, proposal)| (slot, *proposal)).collect();
+        let count = chosen.proposals.len() + accepted.len();
         cx.rule(
             &rules::PROMISES,
-            [me.into(), ballot.into(), first_slot.into(), accepted.len().into()],
+            [me.into(), ballot.into(), chosen.first_slot.into(), count.into()],
         );
         cx.send(from, Message::Promise { ballot, chosen, accepted });
     }

@@ -60,7 +60,7 @@ impl MultiPaxos {
                 && let Some(proposal) = cx.durable().accepted.get(slot)
                 && self.decisions.insert(slot, *proposal)
             {
-                let count = votes.len();
+                let count = self.config.count_members(slot, votes);
                 cx.rule(&rules::CHOSEN, [cx.me.into(), slot.into(), count.into(), ballot.into()]);
             }
         }

@@ -36,7 +36,7 @@ impl MultiPaxos {
         let me = cx.me;
         let next = self.last_executed + 1;
         let ballot = cx.durable().promised;
-        let count = scout.promised_by.len();
+        let count = self.config.count_members(next, scout.promised_by);
         cx.rule(&rules::LEADS, [me.into(), ballot.into(), count.into()]);
         let last_reported = scout.accepted.keys().next_back().copied().unwrap_or(0);
         self.leader = Some(me);

@@ -552,7 +552,7 @@ fn late_promise_for_proposed_slot_does_not_block_reads() {
             .view()
             .fields
             .iter()
-            .all(|field| field.label != phrase!("fast clock, lease ignored"))
+            .all(|field| field.label != phrase!("clock appears fast, lease ignored"))
     );
 }
 

@@ -186,7 +186,7 @@ impl Ballot<'_> {
             let (tone, text) = match (count >= quorum, self.learners.is_empty()) {
                 (true, _) => (Tone::Success, tr!(run, "{value} is chosen")),
                 (false, false) => (Tone::Request, tr!(run, "taken as chosen").to_owned()),
-                (false, true) => (Tone::Leader, tr!(run, "{value} not chosen")),
+                (false, true) => (Tone::Leader, tr!(run, "{value}: no quorum")),
             };
             let name = (count >= quorum).then(|| tr!(run, "Quorum that chose {value}"));
             // A chosen value has the color of the nodes that learn it.

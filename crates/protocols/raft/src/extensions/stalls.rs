@@ -8,7 +8,7 @@ use crate::state::{Payload, Raft};
 
 impl Raft {
     /// Logs an event if an entry was appended before the previous heartbeat but has still not been
-    /// replicated to a quorum.
+    /// acknowledged by a quorum.
     pub(crate) fn report_stalled_entry(&mut self, cx: &mut Cx<'_, Self>) {
         let last_index = cx.durable().last_index();
         let leadership = self.role.leadership_mut();

@@ -159,7 +159,7 @@ pub(super) fn replication(run: &DiagramSource<'_>) -> Option<Panel> {
         (node == leader || followers.contains(node)).then_some(tiles)
     });
     let title = tr!(run, "Acknowledgments at {leader}");
-    let note = tr!(run, "matchIndex: last entry stored. nextIndex: next to send.").to_owned();
+    let note = tr!(run, "matchIndex: last acknowledged. nextIndex: next to send.").to_owned();
     let verdict = Some(tally(run, server, disk));
     Some(Panel { verdict, ..Panel::new("replication", title, table).note(note) })
 }
@@ -182,7 +182,7 @@ fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
         None if server.commit_index >= index => {
             (Tone::Success, tr!(run, "Entry {index} is committed"))
         }
-        None => (Tone::Request, tr!(run, "Entry {index} (term {term}) is not committed")),
+        None => (Tone::Request, tr!(run, "Entry {index} (term {term}) is not committed here")),
     };
     let counts: Vec<_> =
         counts.filter(|_| index > 0 && leadership.transfer_target.is_none()).collect();

@@ -45,7 +45,7 @@ quorate_core::rules! {
         "{node} does not commit index {index}: a majority has the entry, but it is from a term \
          earlier than {term}";
     LACKS_MAJORITY(node, entry, count, servers) from "Raft §5.3" =
-        "{node} cannot commit {entry} yet: the entry is stored on only {count} of {servers} \
+        "{node} cannot commit {entry} yet: it has acknowledgments from only {count} of {servers} \
          servers";
     ANSWERS_AGAIN(node, operation) from "Thesis §6.3" =
         "{node} has already applied {operation} and returns the stored result";
@@ -56,7 +56,7 @@ quorate_core::rules! {
     GRANTS_PRE_VOTE(node, candidate, term) from "Thesis §9.6" is vote =
         "{node} grants {candidate} a pre-vote for term {term}";
     HEARS_LEADER(node, candidate, leader) from "Thesis §4.2.3, §9.6" =
-        "{node} rejects candidate {candidate}: leader {leader} is still active";
+        "{node} rejects candidate {candidate}: it still considers {leader} an active leader";
     LACKS_ANSWERS(node, count, servers) from "Thesis §6.2" =
         "{node} fails CheckQuorum: only {count} of {servers} servers, itself included, responded \
          within an election timeout";
@@ -115,7 +115,7 @@ quorate_core::rules! {
     REFUSES_OUTSIDER(node, candidate) from "Quorate; cf. Thesis §4.1, §4.2.3" =
         "{node} rejects {candidate} and keeps its term: {candidate} is not a voter";
     LACKS_MAJORITY_OF(node, entry, count, voters) from "Thesis §4.1, §4.3" =
-        "{node} cannot commit {entry} yet: the entry is stored on only {count} of the voters \
+        "{node} cannot commit {entry} yet: it has acknowledgments from only {count} of the voters \
          {voters}";
     TAKES_SNAPSHOT(node, index) from "Raft §7" =
         "{node} takes a snapshot and compacts its log up to index {index}";
@@ -141,7 +141,7 @@ quorate_core::rules! {
     READS_AT_INDEX(node, operation, index) from "Thesis §6.4" =
         "{node} serves {operation}: it has applied its log up to the read index {index}";
     READS_BY_LEASE(node, operation) from "Thesis §6.4.1" =
-        "{node} serves {operation} immediately: its lease is still valid by its own clock";
+        "{node} needs no confirmation for {operation}: its lease is still valid by its own clock";
     AWAITS_LEASE(node) from "Thesis §6.4.1" =
         "{node} neither votes nor starts an election until the lease that it granted expires";
     TRANSFER_IN_PROGRESS(node, next) from "etcd-io/raft, MsgTransferLeader" =

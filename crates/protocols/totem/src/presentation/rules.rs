@@ -3,7 +3,7 @@
 quorate_core::rules! {
     STARTS(node, ring) from "Totem §6.2.2" is minor =
         "{node} starts as the only member of ring {ring}. This ring number is higher than any that \
-         the node has used before.";
+         the node has stored before.";
     WAITS_FOR_TOKEN(node, operation) from "Totem §5.2" =
         "{node} queues {operation} and waits for the token";
     SENDS(node, operation, number) from "Totem §5.2" =
@@ -72,7 +72,8 @@ quorate_core::rules! {
          missing it";
     INSTALLS_TRANSITIONAL(node, members) from "Totem §7.2" =
         "{node} closes its old ring in the transitional configuration {members}";
-    DELIVERS_TRANSITIONAL(node, operation, number) from "Totem §7.2" =
+    // The node gives up the old ring's guarantee, which now covers only the transitional members.
+    DELIVERS_TRANSITIONAL(node, operation, number) from "Totem §7.2" is reversal =
         "{node} delivers {operation} (#{number} in the old ring) in the transitional configuration";
     LEAVES_OUT(node, operation, number) from "Totem §7.2" is reversal =
         "{node} discards {operation} (#{number} in the old ring), which may depend on a lost \

@@ -7,7 +7,6 @@ use quorate_core::{
     Row, RuleFired, Shape, Summary, Table, Tone, Value, phrase, text,
 };
 
-use super::rules;
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::state::visits::TokenVisit;
 use crate::state::{Disk, Phase, Recovery, Totem};
@@ -82,8 +81,8 @@ impl Inspect<Disk> for Totem {
                     .copied()
                     .filter(|node| agreed.contains(*node))
                     .collect();
-                let meter = Meter::new(text!("matching Joins"), agreed, proposed_members.len())
-                    .quorum_for(&[rules::PROPOSES_RING.info()]);
+                // This is no tally, because a row of seats would suggest a quorum.
+                let meter = Meter::new(text!("matching Joins"), agreed, proposed_members.len());
                 view.meter = Some(Meter { eligible: proposed_members, ..meter });
             }
             Phase::Commit { members, .. } => {
@@ -196,7 +195,7 @@ fn message_row(node: &Totem) -> CellRow {
         let (tone, legend) = if safe {
             (Tone::Success, phrase!("safe: every member has it"))
         } else {
-            (Tone::Neutral, phrase!("delivered (agreed)"))
+            (Tone::Neutral, phrase!("delivered"))
         };
         Cell { tone, legend: Some(legend), ..message_cell(regular) }
     });

@@ -5,6 +5,7 @@ use quorate_core::Cx;
 use crate::message::Vote;
 use crate::presentation::rules;
 use crate::state::Zab;
+use crate::state::quorum::Quorums;
 
 /// Reports a vote change and the deciding field (epoch, zxid or server ID).
 pub(crate) fn report_vote_change(current_vote: &Vote, new_vote: &Vote, cx: &mut Cx<'_, Zab>) {
@@ -14,6 +15,10 @@ pub(crate) fn report_vote_change(current_vote: &Vote, new_vote: &Vote, cx: &mut 
         cx.rule(&rules::TAKES_FIRST_VOTE, [me.into(), leader.into()]);
         return;
     };
+    // An observer only keeps track of the best vote, and casts none.
+    if !Quorums::of(cx).is_voter(me) {
+        return;
+    }
     if new_vote.epoch != current_vote.epoch {
         let arguments =
             [me.into(), leader.into(), new_vote.epoch.into(), current_vote.epoch.into()];

@@ -237,7 +237,7 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
     let last = zxid(leader_last);
     let reason = match reason {
         SyncReason::Equal | SyncReason::Proposed => {
-            tr!(run, "{learner} was up to date")
+            tr!(run, "{learner} lacked nothing committed")
         }
         SyncReason::Ahead => tr!(run, "{learner} had extra transactions"),
         SyncReason::InMemory | SyncReason::OnDisk => {

@@ -45,7 +45,7 @@ quorate_core::rules! {
     ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" is adoption =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}";
     SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
-        "{node} sends an empty DIFF: {learner} is up to date";
+        "{node} sends an empty DIFF: {learner} lacks nothing committed";
     SENDS_DIFF(node, learner, count) from "LearnerHandler.java, syncFollower" =
         "{node} sends {learner} a DIFF with {count} missing transaction"
         | "{node} sends {learner} a DIFF with {count} missing transactions";
@@ -83,7 +83,7 @@ quorate_core::rules! {
         "{node} serves {operation} after applying everything that was committed before the request";
     DROPS_LEARNER(node, learner) from "Leader.java, lead" =
         "{node} times out waiting for {learner} and closes the connection";
-    LOSES_QUORUM(node, epoch) from "Leader.java, lead" =
+    LOSES_QUORUM(node, epoch) from "Leader.java, lead" is reversal =
         "{node} loses its quorum and steps down as leader of epoch {epoch}";
     LOSES_LEADER(node, leader) from "ZooKeeper Internals, Leader activation" =
         "{node} loses contact with {leader} and starts a new election";

@@ -58,7 +58,8 @@ impl Inspect<Disk> for Zab {
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let summary = self.summary(disk);
-        let candidate = self.vote.leader.filter(|_| matches!(self.role, RoleState::Looking(_)));
+        let is_voting = matches!(self.role, RoleState::Looking(_)) && !self.is_observer;
+        let candidate = self.vote.leader.filter(|_| is_voting);
         let headline = candidate.map_or_else(
             || text!("epoch {epoch}", epoch = summary.epoch),
             |candidate| text!("votes for {leader}", leader = candidate),
@@ -206,7 +207,7 @@ fn show_election(view: &mut NodeView, server: &Zab, election: &Election, quorums
             ..Meter::new(label, supporters.iter().collect(), needed)
                 .quorum_for(&[rules::WAITS.info()])
         });
-        if leader != server.me {
+        if leader != server.me && !server.is_observer {
             view.relations.push(Relation {
                 to: leader,
                 text: text!("votes for {node}", node = leader),
@@ -425,17 +426,17 @@ fn rules_table(leadership: &Leadership) -> Table {
         (SyncReason::Ahead, phrase!("is higher than the leader's"), phrase!("TRUNC")),
         (
             SyncReason::InMemory,
-            phrase!("is within the leader's in-memory log"),
+            phrase!("is within the leader's in-memory log, and needs no TRUNC across epochs"),
             phrase!("DIFF, or TRUNC if the leader lacks that transaction"),
         ),
         (
             SyncReason::OnDisk,
-            phrase!("is within the leader's on-disk log"),
+            phrase!("is within the leader's on-disk log, and needs no TRUNC across epochs"),
             phrase!("DIFF, or TRUNC if the leader lacks that transaction"),
         ),
         (
             SyncReason::TooOld,
-            phrase!("predates the leader's log, or its epoch is missing from that log"),
+            phrase!("is outside the leader's available log, or needs a TRUNC across epochs"),
             phrase!("SNAP"),
         ),
     ];

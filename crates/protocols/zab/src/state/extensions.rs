@@ -51,8 +51,8 @@ pub(crate) enum SyncReason {
     /// The learner's last zxid precedes the in-memory log, but is within the range of the on-disk
     /// log.
     OnDisk,
-    /// The learner's last zxid predates the leader's log, or the two logs have no transaction in
-    /// common.
+    /// The learner's last zxid is outside the leader's available log, or TRUNC would cross an epoch
+    /// boundary.
     TooOld,
 }
 

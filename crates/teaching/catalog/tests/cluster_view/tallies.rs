@@ -22,10 +22,11 @@ fn quorum_rules(protocol: &str) -> &'static [&'static str] {
         "two-phase-commit" => &["COMMITS"],
         "three-phase-commit" => &["PRECOMMITS", "DECIDES"],
         "paxos-commit" => &["PROPOSES_PREPARED", "PROPOSES_ABORTED", "DECIDES"],
-        "totem" => &["PROPOSES_RING"],
         "nwr" => &["ACKNOWLEDGES", "RETURNS"],
         "detectors" => &["ENOUGH_REPORT"],
-        "bully" | "direct-mail" | "rumor" | "anti-entropy" | "scuttlebutt" | "swim" => &[],
+        "totem" | "bully" | "direct-mail" | "rumor" | "anti-entropy" | "scuttlebutt" | "swim" => {
+            &[]
+        }
         _ => panic!("list the quorum rules of {protocol}"),
     }
 }
@@ -103,8 +104,9 @@ fn every_quorum_stays_complete_throughout_its_sentence() {
 
 #[test]
 fn a_complete_tally_names_its_voters_also_after_a_seek() {
-    let script = "raft n5 c0 d10 k1~10 cut BD-ACE~20 fire A election~45 end";
-    let player = open(script);
+    let script = "raft n5 c0 d10 k1~10 cut BD-ACE~20 fire A election";
+    let mut player = open(script);
+    player.start_at(42 * quorate_core::time::MILLISECOND);
     let picture = picture(player.session(RunSide::First));
     let winner = find_by_class(&picture, "node")[0];
     let voters = completed(find_by_class(winner, "tally")[0]).expect("a check mark");

@@ -8,6 +8,9 @@ quorate_core::rules! {
     DECIDES(node, number, decision, sites) from "Keidar and Dolev 1995, quorum" marks Commit =
         "{node} decides to {decision} transaction {number} because {sites} logged the \
          pre{decision}";
+    PRESUMES_ABORT(node, number) from "Quorate; cf. Bernstein et al. ch. 7, recovery"
+        marks Rollback =
+        "{node} aborts transaction {number} because its log has no precommit";
     TAKES_OVER(node, number, ballot) from "Keidar and Dolev 1995, recovery" is candidacy =
         "{node} takes over transaction {number} with ballot {ballot} and requests every node's \
          state";

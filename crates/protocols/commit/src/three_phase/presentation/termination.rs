@@ -106,13 +106,13 @@ fn by_quorum(
         run.steps.iter().copied().filter(|step| start.is_some_and(|it| step.event >= it.event));
     let choice = later.clone().find(|step| step.node == leader && is_choice(&step.fired));
     let messages = run.messages::<Message<BallotMessage>>();
-    let has_replied = |node: NodeId| {
+    let has_replied = |node: NodeId, event: u64| {
         messages.iter().any(|(transit, message)| {
             let Body::VariantSpecific(reply) = message.body else { return false };
             (transit.from, transit.to, message.transaction) == (node, leader, number)
                 && matches!(reply.body, BallotBody::State(_))
                 && ballot == reply.ballot.into()
-                && transit.arrived_by(choice.map_or(u64::MAX, |step| step.event))
+                && transit.arrived_by(event)
         })
     };
     let candidates = run.nodes().map(|node| {
@@ -120,10 +120,15 @@ fn by_quorum(
             .clone()
             .find(|step| step.node == node && step.fired.argument("ballot") == Some(ballot));
         let record = report
-            .filter(|_| node == leader || has_replied(node))
+            .filter(|_| {
+                node == leader || has_replied(node, choice.map_or(u64::MAX, |step| step.event))
+            })
             .and_then(|step| step.note.downcast_ref());
-        let text =
-            record.map_or_else(|| tr!(run, "no reply").to_owned(), |record| state(run, *record));
+        let text = match record {
+            Some(record) => state(run, *record),
+            None if has_replied(node, u64::MAX) => tr!(run, "replied later").to_owned(),
+            None => tr!(run, "no reply").to_owned(),
+        };
         Candidate::of(node, vec![text], record.is_some())
     });
     let candidates: Vec<_> = candidates.collect();

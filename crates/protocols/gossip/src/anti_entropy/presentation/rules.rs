@@ -9,7 +9,7 @@ quorate_core::rules! {
     COMPARES(site, partner) from "Demers et al. §1.3" is minor =
         "{site} starts anti-entropy with a random peer, {partner}";
     SAME(site, partner) from "Demers et al. §1.3, checksums" is minor =
-        "{site} and {partner} are in sync, so the exchange ends";
+        "The checksums that {site} and {partner} compared match, so the exchange ends";
     DIFFERS(site, partner) from "Demers et al. §1.3, checksums" is minor =
         "The checksums of {site} and {partner} differ, so they exchange items";
     GOES_BACK(site, partner) from "Demers et al. §1.3, recent update lists and peel back" =

@@ -4,7 +4,7 @@ use quorate_core::diagrams::{
     DiagramRecord, DiagramSource, Figure, Header, Look, Panel, Step, Tile, names,
 };
 use quorate_core::text::format_duration;
-use quorate_core::{Argument, NodeId, Status, Tone, phrase, tr};
+use quorate_core::{Argument, NodeId, Status, Tick, Tone, phrase, tr};
 
 use super::diagrams::Pair;
 use super::{names, rules};
@@ -124,11 +124,16 @@ pub(super) fn votes(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
     if quorum == 0 || !entry.is_suspected_by(Detector::Fixed) {
         return None;
     }
-    let voters = |timed_out| entry.voters(timed_out, (run.clock)(node), settings.vote_validity);
+    let is_decided = entry.is_suspected_by(Detector::Quorum);
+    let voters = |timed_out| {
+        // The decision outlasts the votes that it was based on.
+        let max_age = if timed_out && is_decided { Tick::MAX } else { settings.vote_validity };
+        entry.voters(timed_out, (run.clock)(node), max_age)
+    };
     let rows = vec![
         (
             [tr!(run, "Timed out").to_owned(), names([node].into_iter().chain(voters(true)))],
-            entry.is_suspected_by(Detector::Quorum),
+            is_decided,
         ),
         ([tr!(run, "Denied").to_owned(), names(voters(false))], false),
     ];

@@ -25,8 +25,8 @@ quorate_core::rules! {
     HAS_HEARD(node, member, reporter) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "{node} has a newer heartbeat from {member} and denies {reporter}'s timeout report";
     WAITS_ON(node, member, denier) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
-        "{denier} denied the timeout report for {member}, so {node} resends it instead of \
-         suspecting {member}";
+        "{denier} denied the timeout report for {member}, so {node}'s quorum detector resends it \
+         instead of suspecting {member}";
     ENOUGH_REPORT(node, member, silence) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "A quorum confirms the timeout, so {node}'s quorum detector suspects {member} after \
          {silence} without a new heartbeat";
@@ -35,8 +35,7 @@ quorate_core::rules! {
     STAYS_FAILED(node, member, from) from "van Renesse et al. 1998, §2, T_cleanup" is minor =
         "{node} ignores a stale heartbeat of the failed member {member}, received from {from}";
     TRUSTS_AGAIN(node, member) from "Chen et al. 2002, mistake duration" marks Rollback =
-        "{node} receives a new heartbeat from {member} and marks it as alive again, correcting a \
-         false positive";
+        "{node} learns of a newer heartbeat from {member} and marks it as alive again";
     RETURNS(node, member) from "Apache Cassandra, Gossiper: generation" =
         "{node} detects that {member} has restarted and marks it as alive";
     FORGETS(node, member) from "van Renesse et al. 1998, §2, T_cleanup" =

@@ -14,7 +14,8 @@ quorate_core::rules! {
     LEARNS(site, operation, partner) from "Demers et al. §1.4" =
         "{site} receives {operation} from {partner} and starts spreading it";
     WAS_NEEDED(partner, operation) from "Demers et al. §1.4, Blind vs. Feedback" is minor =
-        "{partner} did not have {operation}, so the contact was necessary";
+        "{partner} did not have {operation} at the start of the cycle, so the contact was \
+         necessary";
     WAS_KNOWN(partner, operation) from "Demers et al. §1.4, Blind vs. Feedback" is minor =
         "{partner} already had {operation}, so the contact was unnecessary";
     COUNTS_MORE(site, partner, operation) from "Demers et al. §1.4, Minimization" =

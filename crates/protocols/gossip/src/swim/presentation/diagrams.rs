@@ -222,7 +222,10 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
         &rules::TAKES_NEW_IDENTITY,
     ];
     let is_change = |step: &Step| changes.iter().any(|rule| step.fired.is(rule));
-    let latest = run.latest(&|step| is_change(step) || step.fired.is(&rules::HEARS_SUSPICION))?;
+    let is_downgrade = |step: &Step| step.fired.is(&rules::DOUBTS_DEATH);
+    let latest = run.latest(&|step| {
+        is_change(step) || is_downgrade(step) || step.fired.is(&rules::HEARS_SUSPICION)
+    })?;
     // One message can change several entries, of which a new suspicion is the least notable.
     let step = run.latest(&|step| step.event == latest.event && is_change(step)).unwrap_or(latest);
     let node = step.node;
@@ -231,7 +234,7 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
     let status = |step: &Step| status_after(step, member);
     let kind = run.word(run.meta.message_kinds.get(step.input.as_ref()?.1.kind())?.label);
     let source = tr!(run, "{from}'s {kind}");
-    let [old, new] = if member == node {
+    let [old, new] = if member == node || is_downgrade(step) {
         [(source, claim(message, member)), (tr!(run, "{node} announces"), status(step))]
     } else {
         let previous = run.latest(&|earlier| earlier.node == node && earlier.event < step.event);

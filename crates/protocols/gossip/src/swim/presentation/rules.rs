@@ -22,16 +22,21 @@ quorate_core::rules! {
         "{node} receives no direct or relayed ack from {target} by the end of the protocol period";
     SUSPECTS(node, target) from "SWIM §4.2" =
         "{node} suspects {target} because no ping was acknowledged";
-    HEARS_SUSPICION(node, member, suspecter) from "SWIM §4.2" =
-        "{node} learns that {suspecter} suspects {member} and also marks {member} as suspect";
+    HEARS_SUSPICION(node, member) from "SWIM §4.2" =
+        "{node} marks {member} as suspect because of a peer's report";
+    DOUBTS_DEATH(node, member, peer) from "memberlist, push/pull" =
+        "{peer} lists {member} as dead, but {node} only suspects {member}, so that it can refute \
+         the claim";
     CONFIRMS(suspecter, member, node) from "Lifeguard, LHA-Suspicion" is minor =
         "{suspecter} confirms the suspicion of {member}, so {node} shortens its suspicion timeout";
     CONTRADICTS(node, number) from "SWIM §4.2" =
         "{node} learns that it is suspected and refutes the suspicion with incarnation {number}";
     CONTRADICTS_DEATH(node, number) from "memberlist, refute" =
-        "{node} learns that it was declared dead and refutes the claim with incarnation {number}";
+        "{node} learns that it is listed as dead or departed and refutes that with incarnation \
+         {number}";
     TAKES_NEW_IDENTITY(node, number) from "foca, Identity::renew" =
-        "{node} learns that it was declared dead and rejoins with a new identity (number {number})";
+        "{node} learns that it is listed as dead or departed and rejoins with a new identity \
+         (number {number})";
     GOES_ON_FROM(node, number) from "memberlist, refute" =
         "{node} learns its pre-restart incarnation and advances to incarnation {number}";
     TRUSTS_AGAIN(node, member) from "SWIM §4.2" =

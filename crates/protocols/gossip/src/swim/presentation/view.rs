@@ -153,7 +153,7 @@ fn members_table(node: &Swim) -> Table {
         }
     };
     let columns =
-        vec![phrase!("member"), phrase!("State"), phrase!("Incarnation"), phrase!("Suspected by")];
+        vec![phrase!("member"), phrase!("State"), phrase!("Incarnation"), phrase!("Reported by")];
     let rows = node.members.iter().take(ENTRIES_SHOWN_MAX).map(row);
     Table::new(phrase!("Members" as swim), columns, rows.collect())
 }

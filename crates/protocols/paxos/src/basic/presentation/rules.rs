@@ -23,9 +23,8 @@ quorate_core::rules! {
     BACKS_OFF(node, number, promised) from "Paxos Made Simple §2.2" =
         "{node} abandons ballot {number} and backs off because an acceptor has promised \
          {promised}";
-    RESENDS(node, count) from "Paxos Made Simple §2.2" =
-        "{node} resends its request to the acceptor that has not responded"
-        | "{node} resends its request to the {count} acceptors that have not responded";
+    RESENDS(node, acceptors) from "Paxos Made Simple §2.2" =
+        "{node} resends its request to {acceptors}";
     CHOSEN(node, number, value) from "Paxos Made Simple §2.3" marks Commit =
         "{node} learns that a quorum accepted ballot {number}, so value {value} is chosen";
     IS_TOLD(node, from, value) from "Paxos Made Simple §2.3" marks Commit =

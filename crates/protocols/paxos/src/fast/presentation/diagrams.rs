@@ -220,7 +220,7 @@ fn value_choice(run: &DiagramSource<'_>) -> Option<Panel> {
         headings: vec![
             tr!(run, "Value").to_owned(),
             tr!(run, "Voters").to_owned(),
-            tr!(run, "May be chosen").to_owned(),
+            tr!(run, "Choosable in round {round}", round = selection.highest_round?.number),
         ],
         candidates: candidates.collect(),
         deciding_field: Some(1),

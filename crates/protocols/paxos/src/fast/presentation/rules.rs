@@ -26,8 +26,8 @@ quorate_core::rules! {
         "{node} must propose value {value} in round {round}: the votes of {quorum} show that it \
          may have been chosen";
     PICKS_ONLY_VALUE(node, round, value, quorum) from "Fast Paxos §3.1, Figure 2" is adoption =
-        "{node} proposes value {value} in round {round}: the latest votes of {quorum} are all for \
-         that value";
+        "{node} proposes value {value} in round {round}: the only value in the highest round \
+         reported by {quorum}";
     MAY_PICK(node, round, value, quorum) from "Fast Paxos §3.1, Figure 2" =
         "{node} is free to pick value {value} for round {round}: the votes of {quorum} show that \
          no value has been chosen";

@@ -302,13 +302,16 @@ fn selection_table(selection: &ValueSelection, node: &FastPaxos) -> Table {
     let selected_row = values.iter().position(|(value, _)| selected_value == Some(value));
     Table {
         deciding_index: selected_row.map(quorate_core::DecidingIndex::Row),
+        note: selection.highest_round.map(|round| {
+            text!("Only the highest reported round counts: round {round}.", round = round.number)
+        }),
         ..Table::new(
             phrase!("Value selection"),
             vec![
                 phrase!("value"),
                 phrase!("voters"),
                 phrase!("unknown votes"),
-                phrase!("possibly chosen"),
+                phrase!("choosable in that round"),
             ],
             values.iter().map(row).collect(),
         )

@@ -47,11 +47,12 @@ impl MultiPaxos {
         clock: Tick,
         cx: &mut Cx<'_, Self>,
     ) {
-        let drift = Settings::of(cx).max_drift_percent;
+        let Settings { reads, max_drift_percent, .. } = Settings::of(cx);
         let leadership = self.role.leadership_mut();
         let peer = &mut leadership.rounds.peers[from.index()];
         peer.round = peer.round.max(round);
-        if peer.compare_clocks(cx.clock, clock, drift) {
+        let has_become_fast = peer.compare_clocks(cx.clock, clock, max_drift_percent);
+        if has_become_fast && reads == ReadMode::Lease {
             cx.rule(&rules::DISTRUSTS_CLOCK, [cx.me.into(), from.into()]);
         }
         self.serve_reads(cx);

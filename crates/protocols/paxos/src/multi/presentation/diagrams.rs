@@ -23,6 +23,21 @@ struct Choice {
     non_members: NodeSet,
 }
 
+/// The promises that a candidate needs.
+#[derive(Clone, Copy)]
+struct Electorate {
+    needed: usize,
+    non_members: NodeSet,
+}
+
+impl Electorate {
+    fn of(server: &MultiPaxos) -> Self {
+        let slot = server.last_executed + 1;
+        let non_members = server.config.members.non_members(slot);
+        Self { needed: server.config.quorum_sizes(slot).0, non_members }
+    }
+}
+
 /// Remembers accepted proposals, reads, and the steps of a takeover.
 pub(crate) fn note(server: &MultiPaxos, disk: &Disk, fired: &RuleFired) -> Option<Note> {
     let reads = [&rules::READS_BY_LEASE, &rules::ASKS_QUORUM, &rules::READS_BY_QUORUM];
@@ -45,8 +60,8 @@ pub(crate) fn note(server: &MultiPaxos, disk: &Disk, fired: &RuleFired) -> Optio
             value: Some(proposal.decree.to_argument()),
         })));
     }
-    if fired.is(&rules::PREPARES) {
-        return Some(Rc::new(server.config.quorum_sizes(server.last_executed + 1).0));
+    if fired.is(&rules::PREPARES) || fired.is(&rules::LEADS) {
+        return Some(Rc::new(Electorate::of(server)));
     }
     if fired.is(&rules::CHOSEN) {
         let Argument::Number(slot) = fired.argument("slot")? else { return None };
@@ -55,8 +70,7 @@ pub(crate) fn note(server: &MultiPaxos, disk: &Disk, fired: &RuleFired) -> Optio
         let non_members = server.config.members.non_members(slot);
         return (promises != needed).then(|| Rc::new(Choice { slot, needed, non_members }) as Note);
     }
-    let is_takeover =
-        fired.is(&rules::LEADS) || fired.is(&rules::ADOPTS) || fired.is(&rules::FILLS_GAP);
+    let is_takeover = fired.is(&rules::ADOPTS) || fired.is(&rules::FILLS_GAP);
     (is_takeover || is_catch_up(fired) || is_about_members(fired)).then(|| Rc::new(()) as Note)
 }
 
@@ -135,7 +149,7 @@ fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position
             column.group = tr!(run, "taken over by {node}");
         }
         let voters = server.role.leadership().commanders.voters(slot);
-        let count = voters.difference(server.config.members.non_members(slot)).len();
+        let count = server.config.count_members(slot, voters);
         let needed = server.config.quorum_sizes(slot).1;
         if slot <= server.last_executed || server.decisions.contains(slot) {
             Tile::new(Look::Bare, tr!(run, "chosen").to_owned())
@@ -170,7 +184,7 @@ struct Campaign {
     number: Argument,
     /// The first slot that the Prepare covers.
     slot: Argument,
-    needed: usize,
+    electorate: Electorate,
     /// The event in which the node won, or `u64::MAX`.
     end: u64,
 }
@@ -185,8 +199,14 @@ fn campaign(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<C
     let Some(start) = run.latest(&|step| step.node == node && is_start(step)) else {
         let Proposer { server, ballot } = proposer?;
         let slot = server.last_executed + 1;
-        let needed = server.config.quorum_sizes(slot).0;
-        return Some(Campaign { node, number: ballot.into(), slot: slot.into(), needed, end: 0 });
+        let electorate = Electorate::of(server);
+        return Some(Campaign {
+            node,
+            number: ballot.into(),
+            slot: slot.into(),
+            electorate,
+            end: 0,
+        });
     };
     let victory = run.latest(&|step| {
         step.node == node && step.event >= start.event && step.fired.is(&rules::LEADS)
@@ -195,14 +215,16 @@ fn campaign(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<C
         node,
         number: start.fired.argument("ballot")?,
         slot: start.fired.argument("slot")?,
-        needed: *start.note.downcast_ref()?,
+        // A promise can reveal a membership change.
+        electorate: *victory.unwrap_or(start).note.downcast_ref()?,
         end: victory.map_or(u64::MAX, |step| step.event),
     })
 }
 
 /// The promises that a candidate had received when it won, or has received so far.
 fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(Panel, Responses)> {
-    let Campaign { node, number, slot, needed, end } = campaign(run, proposer)?;
+    let Campaign { node, number, slot, electorate, end } = campaign(run, proposer)?;
+    let Electorate { needed, non_members } = electorate;
     let messages = run.messages::<Message>();
     let report = |from: NodeId| {
         let mut received = messages.iter().filter(|(transit, _)| {
@@ -210,14 +232,15 @@ fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(
         });
         received.find_map(|(_, message)| match message {
             Message::Promise { ballot, chosen, accepted } if number == (*ballot).into() => {
+                let snapshot = chosen.snapshot.as_ref().map(|snapshot| snapshot.slot);
                 let chosen = (chosen.first_slot..).zip(chosen.proposals.iter().copied());
-                Some(chosen.chain(accepted.iter().copied()).collect::<Vec<_>>())
+                Some((snapshot, chosen.chain(accepted.iter().copied()).collect::<Vec<_>>()))
             }
             _ => None,
         })
     };
-    let candidates = run.nodes().filter_map(|from| {
-        let report = report(from)?;
+    let candidates = run.nodes().filter(|from| !non_members.contains(*from)).filter_map(|from| {
+        let (snapshot, report) = report(from)?;
         let proposals = report.iter().take(LogTail::LENGTH).map(|(slot, proposal)| {
             format!(
                 "{slot}: {} ({})",
@@ -226,8 +249,11 @@ fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(
             )
         });
         let proposals = proposals.chain(report.get(LogTail::LENGTH).map(|_| "…".to_owned()));
-        let text =
-            if report.is_empty() { tr!(run, "nothing").to_owned() } else { names(proposals) };
+        let text = match snapshot {
+            _ if !report.is_empty() => names(proposals),
+            Some(index) => tr!(run, "snapshot to #{index}"),
+            None => tr!(run, "nothing").to_owned(),
+        };
         Some(Candidate::of(from, vec![text], false))
     });
     let candidates: Vec<_> = candidates.collect();

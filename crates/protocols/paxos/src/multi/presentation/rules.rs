@@ -84,7 +84,7 @@ quorate_core::rules! {
     READS_BY_QUORUM(node, operation) from "Ongaro, Consensus, 2014, §6.4" =
         "{node} serves {operation} after a quorum confirms its leadership";
     DISTRUSTS_CLOCK(node, peer) from "Quorate; cf. Paxos Made Live §5.2" =
-        "{node} stops relying on leases granted by {peer}, whose clock runs too fast";
+        "{node} stops relying on leases granted by {peer}, whose clock appears to run too fast";
     DROPS_CHANGE(node) from "Quorate; cf. Paxos Made Simple §3" is reversal =
         "{node} is no longer the leader and drops the pending membership change: the command must \
          be repeated";

@@ -72,7 +72,7 @@ impl Inspect<Disk> for MultiPaxos {
             .then(|| Lease { valid_interval: self.lease(drift), duration })
     }
 
-    fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
+    fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let headline = text!("ballot {ballot}", ballot = disk.promised);
         let mut view = NodeView::new(self.summary(disk), headline);
         let next_slot = self.last_executed + 1;
@@ -114,10 +114,12 @@ impl Inspect<Disk> for MultiPaxos {
                 durable_up_to = first_unflushed.map_or(durable_up_to, |slot| slot - 1);
                 view.tables.push(in_flight_table(self, leadership, disk));
                 let fast_clocks = leadership.rounds.servers_with_fast_clocks();
-                if !fast_clocks.is_empty() {
+                if !fast_clocks.is_empty() && Settings::of(parameters).reads == ReadMode::Lease {
                     let fast_clocks = Value::Nodes(fast_clocks.iter().collect());
-                    view.fields
-                        .push(Field::volatile(phrase!("fast clock, lease ignored"), fast_clocks));
+                    view.fields.push(Field::volatile(
+                        phrase!("clock appears fast, lease ignored"),
+                        fast_clocks,
+                    ));
                 }
             }
         }
@@ -142,7 +144,7 @@ impl Inspect<Disk> for MultiPaxos {
 /// A candidate's promises, and otherwise the last slot.
 fn fact(server: &MultiPaxos) -> Fact {
     let Role::Candidate(scout) = &server.role else { return Fact::Inferred };
-    let count = scout.promised_by.len();
+    let count = server.config.count_members(server.last_executed + 1, scout.promised_by);
     Fact::Tally(text!("{count} promise" | "{count} promises"))
 }
 
@@ -358,7 +360,7 @@ fn promise_view(ballot: Ballot, chosen: &ChosenSlots, accepted: &[(u64, Proposal
         Field::volatile(phrase!("accepted (pvalues)"), accepted_proposals),
     ];
     fields.extend(chosen_fields(chosen));
-    let label = match accepted.len() {
+    let label = match chosen.proposals.len() + accepted.len() {
         0 => text!("Promise {ballot}"),
         count => text!("Promise {ballot} ({count} slot)" | "Promise {ballot} ({count} slots)"),
     };

@@ -128,14 +128,19 @@ impl QuorumConfig {
         self.quorums.sizes(usize::from(self.nodes).saturating_sub(non_members).max(1))
     }
 
+    /// The number of servers in `from` that count toward a quorum for `slot`.
+    pub(crate) fn count_members(&self, slot: u64, from: NodeSet) -> usize {
+        from.difference(self.members.non_members(slot)).len()
+    }
+
     /// True if the servers in `from` form a phase 1 quorum for `slot`.
     pub(crate) fn is_phase_1_quorum(&self, slot: u64, from: NodeSet) -> bool {
-        from.difference(self.members.non_members(slot)).len() >= self.quorum_sizes(slot).0
+        self.count_members(slot, from) >= self.quorum_sizes(slot).0
     }
 
     /// True if the servers in `from` form a phase 2 quorum for `slot`.
     pub(crate) fn is_phase_2_quorum(&self, slot: u64, from: NodeSet) -> bool {
-        from.difference(self.members.non_members(slot)).len() >= self.quorum_sizes(slot).1
+        self.count_members(slot, from) >= self.quorum_sizes(slot).1
     }
 }
 
