@@ -1,6 +1,6 @@
 //! The form for sending a client request.
 
-use quorate_core::{Key, Meta, NodeId, Operation, Phrase, Recipients, Status, phrase, tr};
+use quorate_core::{Key, Meta, NodeId, Operation, Phrase, Recipients, phrase, tr};
 use quorate_lesson::{ActionKind, Limits};
 use quorate_player::{Mode, Session};
 use quorate_scenario::limits::NODES_MAX;
@@ -124,17 +124,24 @@ impl DefaultTarget {
     }
 }
 
-/// Preselects a running node in an exercise without a leader, where the student must know which
-/// node gets the request.
-fn preselected_node(sim: &SimulatorContext) -> Option<NodeId> {
-    let target = DefaultTarget::of(sim.session.read(Session::meta));
-    if sim.mode() != Mode::Exercise || target != DefaultTarget::AnyNode {
+/// Preselects a running node in a protocol without a leader, if "any node" could be one that is
+/// down. In an exercise, the student must always know which node gets the request.
+fn preselected_node(session: &Session, mode: Mode) -> Option<NodeId> {
+    if DefaultTarget::of(session.meta()) != DefaultTarget::AnyNode {
         return None;
     }
-    sim.session.read(|session| {
-        let mut nodes = (0..session.world().setup().nodes).map(NodeId::new);
-        nodes.find(|node| session.status(*node) == Status::Up)
-    })
+    let running = session.world().running_nodes();
+    if mode != Mode::Exercise && running.len() == session.world().processes().len() {
+        return None;
+    }
+    running.first().copied()
+}
+
+const fn request(client: NodeId, to: Option<NodeId>, operation: Operation) -> Action {
+    match to {
+        Some(to) => Action::RequestVia { client, to, operation },
+        None => Action::Request { client, to: None, operation },
+    }
 }
 
 const FIRST_VALUE: i64 = 5;
@@ -156,16 +163,17 @@ pub(crate) fn next_write(session: &Session) -> Option<Action> {
         return None;
     }
     let operation = Operation::Set { key: Key::X, value: next_value(session) };
-    Some(Action::Request { client: NodeId::client(0), to: None, operation })
+    Some(request(NodeId::client(0), preselected_node(session, Mode::FreePlay), operation))
 }
 
 /// Lets the user compose and send a client request.
 #[component]
 pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
     let sim = use_simulator();
+    let mode = sim.mode();
     let draft = use_state_eq(|| Draft {
         client: props.client.unwrap_or(NodeId::client(0)),
-        to: props.to.or(preselected_node(&sim)),
+        to: props.to.or(sim.session.read(|session| preselected_node(session, mode))),
         kind: OperationKind::Set,
         key: "x".to_owned(),
         value: if sim.is_free_play() { sim.session.read(next_value) } else { FIRST_VALUE }
@@ -182,10 +190,7 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
         let (session, draft, onsent) = (sim.session.clone(), draft.clone(), props.onsent.clone());
         Callback::from(move |()| {
             if let Ok(operation) = draft.operation() {
-                let (client, to) = (draft.client, draft.to);
-                session.act(to.map_or(Action::Request { client, to: None, operation }, |to| {
-                    Action::RequestVia { client, to, operation }
-                }));
+                session.act(request(draft.client, draft.to, operation));
                 onsent.emit(());
             }
         })
@@ -272,6 +277,20 @@ fn operation_fields(sim: &SimulatorContext, draft: &UseStateHandle<Draft>) -> Ht
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_default_write_avoids_a_crashed_node_unless_the_client_looks_for_a_leader() {
+        for (script, to) in [
+            ("totem w0~10 crash A~20 end", Some(NodeId::new(1))), // tidy: test inputs
+            ("totem w0~20 end", None),                            // tidy: test inputs
+            ("raft w0~10 crash A~20 end", None),                  // tidy: test inputs
+        ] {
+            let decoded = quorate_scenario::decode(script, quorate_catalog::PROTOCOLS);
+            let session = Session::open(decoded.expect(script).scenario);
+            let operation = Operation::Set { key: Key::X, value: FIRST_VALUE };
+            assert_eq!(next_write(&session), Some(request(NodeId::client(0), to, operation)));
+        }
+    }
 
     #[test]
     fn only_a_protocol_with_a_leader_offers_one() {
