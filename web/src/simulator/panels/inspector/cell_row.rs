@@ -1,5 +1,6 @@
 //! Renders a node's list-valued state, such as its log or its received votes, as a table.
 
+use quorate_core::Language::English;
 use quorate_core::{Cell, CellRow, Phrase, Position, SortedMap, phrase, text, tr};
 use quorate_player::Session;
 use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
@@ -13,9 +14,12 @@ const COLLAPSED_ROWS_MAX: usize = 8;
 /// count.
 const DOTS_MAX: usize = 9;
 
-/// The number of nodes that store each entry. An entry is identified by its table's title, its
-/// position and its epoch.
-pub(super) type ReplicaCounts = SortedMap<(&'static str, Position, u64), usize>;
+/// Identifies an entry by its table's title, its position, its epoch and its value. Outside a
+/// replicated log, nodes can hold different values with the same position and epoch.
+type EntryKey = (&'static str, Position, u64, String);
+
+/// The number of nodes that store each entry.
+pub(super) type ReplicaCounts = SortedMap<EntryKey, usize>;
 
 /// Counts the replicas of each entry.
 pub(super) fn replica_counts(session: &Session) -> ReplicaCounts {
@@ -31,8 +35,8 @@ pub(super) fn replica_counts(session: &Session) -> ReplicaCounts {
     replica_counts
 }
 
-fn key(cell_row: &CellRow, cell: &Cell) -> (&'static str, Position, u64) {
-    (cell_row.title.as_str(quorate_core::Language::English), cell.position, cell.epoch)
+fn key(cell_row: &CellRow, cell: &Cell) -> EntryKey {
+    (cell_row.title.as_str(English), cell.position, cell.epoch, cell.value.render(English))
 }
 
 #[derive(Properties, PartialEq)]
@@ -126,5 +130,20 @@ fn replica_indicator(sim: &SimulatorContext, count: usize, nodes: usize) -> Html
             <span aria-hidden="true">{ format!("{count}/{nodes}") }</span>
             <span class="visually-hidden">{ description }</span>
         </span>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn votes_for_different_values_are_not_replicas_of_each_other() {
+        let header = "fast-paxos n5 c2 w0 d40 k1 retrymin=5s retrymax=5s"; // tidy: a collision
+        let script = format!("{header}~190 delay X-DE 70~200 X L S1~215 Y L S2~265 end");
+        let decoded = quorate_scenario::decode(&script, quorate_catalog::PROTOCOLS);
+        let counts = replica_counts(&Session::open(decoded.expect(&script).scenario));
+        let votes = counts.iter().filter(|((title, ..), _)| *title == "Vote");
+        assert_eq!(Vec::from_iter(votes.map(|(_, count)| *count)), [3, 2]);
     }
 }
