@@ -89,7 +89,7 @@ fn a_stuck_run_says_why_and_offers_a_repair() {
 
 #[test]
 fn a_warning_is_visible_beside_the_latest_sentence_on_small_screens() {
-    let run = "#/lab?s=1.two-phase-commit.n4.x7.w0~10.crash.A~20.X.L.S5~700.end";
+    let run = "#/lab?s=1.two-phase-commit.n4.x7.w0~10.crash.A~700.X.L.S5~700.end";
     for (query, width, height) in [("?embed=1&play=0", 688, 480), ("?play=0", 390, 844)] {
         let page = PageBuilder::new(&format!("{query}{run}")).size(width, height).open();
         page.wait_until(

@@ -89,7 +89,7 @@ fn event_shows_cause_and_seeks() {
 
 #[test]
 fn narration_links_to_its_event() {
-    let page = open(FIVE_NODES);
+    let page = open("raft n5 c0\n100 fire B election\n100 end");
     page.select(".narration button").click();
     page.select(".algorithm-status button").click();
     page.find("heading", "Rules applied");

@@ -84,8 +84,10 @@ impl Player {
 
     /// Starts an exercise in which the student may act from `start` on.
     #[must_use]
-    pub fn with_exercise(self, start: Tick) -> Self {
-        Self { mode: ModeState::Exercise { start, goal: None }, ..self }
+    pub fn with_exercise(mut self, start: Tick) -> Self {
+        self.mode = ModeState::Exercise { start, goal: None };
+        self.keep_sentences_without_outcome();
+        self
     }
 
     /// Applies the settings and the initial play state. A page's first download uses this instead
@@ -99,6 +101,7 @@ impl Player {
     /// Moves the runs to the end of a tick, as [`Target::Time`](crate::Target::Time) does.
     pub fn start_at(&mut self, tick: Tick) {
         self.seek(tick);
+        self.keep_sentences_without_outcome();
     }
 
     /// Continues a long seek for one time slice. Call it for as long as [`Self::is_seeking`].
@@ -270,7 +273,11 @@ impl Player {
     pub(crate) fn follow(&mut self, side: RunSide) {
         if self.is_comparison() {
             let time = self.session(side).destination();
-            self.session_mut(side.other()).follow(time);
+            let sought_at = self.session(side).narrative.borrow().sought_at;
+            let other = self.session_mut(side.other());
+            other.follow(time);
+            // A run follows by seeking, even while the user watches every event.
+            other.narrative.get_mut().sought_at = sought_at;
         }
     }
 
@@ -295,6 +302,16 @@ impl Player {
             self.sessions_mut().for_each(Session::retry_after_size_limit);
         }
         self.sync_lesson(Cause::Position);
+        self.keep_sentences_without_outcome();
+    }
+
+    /// Lessons and exercises show no outcome, so their latest sentence leads even after a seek.
+    pub(crate) fn keep_sentences_without_outcome(&mut self) {
+        if matches!(self.mode(), Mode::Lesson | Mode::Exercise) {
+            for session in self.sessions_mut() {
+                session.narrative.get_mut().sought_at = 0;
+            }
+        }
     }
 }
 

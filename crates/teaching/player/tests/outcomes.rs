@@ -98,6 +98,7 @@ const SCRIPTS: &[&str] = &[
     "totem n3 c1 w0 failrecv=2500 ~ 1s drop every any-B regular ~ 1100 X A S5 ~ 5s end",
     "totem n3 c1 w0 ~ 1s X B S1 ~ 2s pause A ~ 3s X B S2 ~ 4s resume A ~ 7s end",
     "totem n3 c1 w0 ~ 1s X B S1 ~ 2s pause A ~ 4s resume A ~ 7s end",
+    "totem n5 c2 x1 w0 ~ 800 X L S5 ~ 1500 crash D ~ 3s start D ~ 5s X L A1 ~ 8s end",
     "totem n3 c1 w0 ~ 1s block A-BC ~ 10s X B S4 ~ 12s end",
     // Gossip names the latest write, whichever node owns it.
     "scuttlebutt n5 c1 w0 ~ 40 X E S5 ~ 2s X A S6 ~ 5s end",

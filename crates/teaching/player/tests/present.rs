@@ -194,3 +194,29 @@ fn a_phone_has_a_column_for_the_latest_message_of_each_ring() {
     let last: Vec<_> = matrix.columns.iter().rev().take(4).map(|it| &*it.id).collect();
     assert_eq!(last, ["12C.4", "12C.3", "12B.2", "12B.1"]);
 }
+
+/// The rows of a table, each as one string.
+fn rows(link: &str, id: &str) -> Vec<String> {
+    let Figure::Comparison(table) = panel(&play(link), id).figure else { panic!("a table") };
+    table.candidates.iter().map(|row| format!("{}: {}", row.name, row.fields.join(" "))).collect()
+}
+
+#[test]
+fn removed_servers_are_not_listed_among_the_promises() {
+    let link = "multi-paxos n5 c2 x1 w0~10 fire A election~200 order A remove E\
+                ~400 order A remove D~600 delay B-AC 40~700 fire B election~800 end";
+    assert_eq!(rows(link, "promises").len(), 2);
+}
+
+#[test]
+fn the_quorum_detector_keeps_showing_the_votes_that_decided() {
+    let rows = rows("detectors~2000 crash C~5500 end", "votes");
+    assert_eq!(rows[0].split(',').count(), 5, "{rows:?}");
+}
+
+#[test]
+fn a_state_that_arrives_after_the_quorum_is_still_a_reply() {
+    let rows = rows("three-phase-commit n5 w0 d10~100 X A A3~135 crash A~1500 end", "termination");
+    assert_eq!(rows[0], "A: no reply");
+    assert!(rows.iter().any(|row| row.ends_with("replied later")), "{rows:?}");
+}

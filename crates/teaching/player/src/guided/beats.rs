@@ -32,7 +32,8 @@ pub struct Line {
     pub source: &'static str,
     /// True if the event serves the user's request.
     pub is_own: bool,
-    /// True if the sentence no longer describes its node, so it cannot be the headline.
+    /// True if the sentence no longer describes its node, or a seek has passed it. It then cannot
+    /// be the headline.
     pub is_past: bool,
     /// Notes on the other nodes that did the same, and on the repeats so far.
     pub badges: Vec<Text>,

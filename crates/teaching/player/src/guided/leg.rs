@@ -35,7 +35,8 @@ const IDLE_HOPS: Tick = 4;
 pub(super) enum Goal {
     /// The next beat of the track with this index.
     Beat(usize),
-    /// The arrival of the last message that playback follows, or an action beyond the lookahead.
+    /// The arrival of the last message that playback follows, an action beyond the lookahead, or a
+    /// change of the outcome.
     Wait,
     /// Unknown, because the lookahead is still at work. Such a leg lasts for one frame.
     Undecided,
@@ -152,13 +153,29 @@ fn quiet_goal(tracks: &mut [Track<'_>], now: Tick, hop: Tick) -> (Goal, Tick) {
             let known = tracks.iter().filter_map(|track| track.narrative.log.entries.back());
             (Goal::Wait, known.map(|entry| entry.tick).min().unwrap_or(0).max(tick))
         }
-        Some(tick) => (Goal::Idle, (tick + IDLE_HOPS * hop).min(now + LOOKAHEAD)),
+        Some(tick) => match await_outcome(tracks, hop) {
+            Some(change) => (Goal::Wait, change),
+            None => (Goal::Idle, (tick + IDLE_HOPS * hop).min(now + LOOKAHEAD)),
+        },
         // A liveness deadline can pass without any event.
         None if tracks.iter().any(|track| has_deadline(track.timeline.world())) => {
             (Goal::Finished, now + SECOND)
         }
         None => (Goal::Finished, now + hop),
     }
+}
+
+/// The time at which timeouts that are only repeats will have decided the outcome. Playback waits
+/// for that once per sentence, because an outcome can also come and go. A step never waits.
+fn await_outcome(tracks: &mut [Track<'_>], hop: Tick) -> Option<Tick> {
+    let mut latest = None;
+    for Track { timeline, narrative } in tracks {
+        if !narrative.is_stepped && !narrative.has_awaited_outcome {
+            narrative.has_awaited_outcome = true;
+            latest = latest.max(narrative.next_outcome(timeline, IDLE_HOPS * hop));
+        }
+    }
+    latest
 }
 
 fn has_deadline(world: &World) -> bool {

@@ -152,6 +152,7 @@ impl Guide {
     /// Shows the first `count` beats of a track, and starts the reading time of the last.
     fn show(&mut self, track: &mut Track<'_>, count: usize) {
         track.place_cursor(count);
+        track.narrative.has_awaited_outcome = false;
         let beat = track.narrative.beats.list[..count].last();
         self.unread_ms = beat.map_or(0.0, |beat| beat.reading_ms(self.language));
         self.leg = None;

@@ -6,13 +6,14 @@ use quorate_core::time::SECOND;
 use quorate_core::{Language, Tick};
 use quorate_scenario::Scenario;
 use quorate_simulator::{
-    Detail, Event, InFlightMessage, Record, Run, ScheduledAction, Timeline, World,
+    Detail, Event, InFlightMessage, Record, Run, ScheduledAction, Timeline, Timestamp, World,
 };
 
 use super::beats::{Beat, Beats, Line};
 use super::log::{EventLog, Prominence, hop};
 use super::rounds::{Spreads, is_spreading};
 use super::sentence::{Kind, opens_prompt, sentences};
+use crate::{ClusterOutcome, OutcomeKind};
 use quorate_lesson::pace::{FLIGHTS_MAX, WORK_MAX};
 
 /// The lookahead covers the longest default timeouts and most liveness deadlines.
@@ -49,6 +50,11 @@ pub struct Narrative {
     pub(super) is_stepped: bool,
     /// The time at which the run was opened. Earlier writes are not this user's.
     opened_at: Tick,
+    /// The time at which the latest seek ended. The user has not seen what followed the sentences
+    /// before it, so those may no longer be true.
+    pub(crate) sought_at: Tick,
+    /// True once playback has looked for a change of the outcome after the current sentence.
+    pub(super) has_awaited_outcome: bool,
     /// The schedule that the log follows.
     actions: Rc<[ScheduledAction]>,
     /// A copy of the run, ahead of the timeline.
@@ -89,6 +95,9 @@ impl Narrative {
         let (world, clock) = (timeline.world(), timeline.clock());
         self.follow_schedule(timeline);
         self.cursor.take_if(|cursor| (cursor.events, cursor.clock) != (world.events(), clock));
+        if clock < self.sought_at {
+            self.sought_at = 0;
+        }
         let window = &timeline.window().events;
         let window_start = window.front().map_or(1, |event| event.number);
         let start = self.log.entries.front().map_or(1, |entry| entry.number);
@@ -115,7 +124,11 @@ impl Narrative {
     }
 
     fn clear(&mut self) {
-        *self = Self { actions: Rc::clone(&self.actions), ..Self::opened_at(self.opened_at) };
+        *self = Self {
+            actions: Rc::clone(&self.actions),
+            sought_at: self.sought_at,
+            ..Self::opened_at(self.opened_at)
+        };
     }
 
     /// Discards the events that an action, an undo or another branch has replaced.
@@ -190,6 +203,29 @@ impl Narrative {
         }
         self.lookahead = Some(run);
         has_time
+    }
+
+    /// If the outcome is "not yet", and the lookahead has left that state, returns the time of the
+    /// change, rounded up to `interval`.
+    pub(super) fn next_outcome(&self, timeline: &Timeline, interval: Tick) -> Option<Tick> {
+        let is_open = |world: &World| {
+            ClusterOutcome::new(world, Language::English).kind == OutcomeKind::NotYet
+        };
+        let setup = timeline.world().setup();
+        // Each background request reopens the outcome.
+        let has_workload = setup.workload > 0 && setup.clients > 0;
+        let ahead = self.lookahead.as_ref()?.world();
+        if has_workload || !is_open(timeline.world()) || is_open(ahead) {
+            return None;
+        }
+        let mut run = timeline.run().clone();
+        while run.world().events() < ahead.events() && is_open(run.world()) {
+            let end = Timestamp::at(run.next_tick()? + interval.max(1));
+            if !run.run_until(end, WORK_MAX, &mut Record::default()) {
+                return None;
+            }
+        }
+        Some(run.world().now().max(timeline.clock()))
     }
 
     /// The time of the prompt that the lookahead has stopped at.
@@ -273,11 +309,14 @@ impl Narrative {
     }
 
     fn is_past(&self, beat: &Beat, world: &World) -> bool {
+        if beat.sentence.tick < self.sought_at {
+            return true;
+        }
         // A step shows a sentence with its consequences, and the user has asked to see both.
         if self.is_stepped && self.is_guided() {
             return false;
         }
-        // Playback ends with the last round, but a seek can go far beyond it.
+        // Guided playback ends with the last round, but a constant speed goes far beyond it.
         if matches!(beat.sentence.kind, Kind::Round(_)) {
             return !self.is_guided() && !is_spreading(world);
         }

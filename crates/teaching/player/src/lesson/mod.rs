@@ -61,6 +61,7 @@ impl Player {
         self.mode = ModeState::Lesson(Box::new(state));
         self.sync_lesson(Cause::Position);
         self.look_ahead();
+        self.keep_sentences_without_outcome();
         self
     }
 
@@ -83,6 +84,7 @@ impl Player {
         }
         // The lesson applied these actions, so the user must not be able to undo them.
         self.history.clear();
+        self.keep_sentences_without_outcome();
         self.pause();
         self
     }

@@ -13,11 +13,14 @@ impl Observer<'_> {
         sides.retain(|(_, status)| status.members > 0);
         let sum = |field: fn(&RingStatus) -> usize| sides.iter().map(|it| field(&it.1)).sum();
         if let count @ 1.. = sum(|it| it.waiting) {
-            return self.not_agreed(tr!(
-                language,
-                "{count} running node is waiting for a new ring."
-                    | "{count} running nodes are waiting for a new ring."
-            ));
+            return self.not_yet(
+                tr!(language, "Forming a ring."),
+                tr!(
+                    language,
+                    "{count} running node is waiting for a new ring."
+                        | "{count} running nodes are waiting for a new ring."
+                ),
+            );
         }
         let rings: usize = sum(|it| it.rings);
         if rings > sides.len() {
@@ -40,10 +43,8 @@ impl Observer<'_> {
             _ => tr!(language, "Each of the {rings} sides has its own ring."),
         };
         if sides.iter().any(|(_, status)| status.has_diverged) {
-            let difference = tr!(
-                language,
-                "Members of the same ring delivered different messages in earlier rings."
-            );
+            let difference =
+                tr!(language, "Some members lack messages that others delivered in earlier rings.");
             fact = self.join(&fact, difference);
         }
         self.settled(Goal::new(Promise::Progress, tr!(language, "Settled."), fact))

@@ -2,7 +2,7 @@
 
 use std::cell::RefMut;
 
-use quorate_core::{Command, Language, Mark, Service, Tone};
+use quorate_core::{Command, Language, Mark, Service, Tick, Tone};
 use quorate_diagram::{ClusterOptions, Emphasis, MessageStyle};
 use quorate_simulator::{Action, InFlightMessage, Packet};
 
@@ -45,7 +45,7 @@ impl Session {
             lines.iter_mut().for_each(|line| line.is_own = false);
         }
         if lines.is_empty() {
-            lines.extend(self.latest_mark_narration());
+            lines.extend(self.latest_mark_narration(narrative.sought_at));
         }
         if !is_playing
             && !narrative.is_guided()
@@ -73,11 +73,11 @@ impl Session {
     }
 
     /// The fallback for a run whose recorded events are all routine. Only a fault is known to
-    /// still apply.
-    fn latest_mark_narration(&self) -> Option<Line> {
+    /// still apply, and only if no seek has passed it.
+    fn latest_mark_narration(&self, sought_at: Tick) -> Option<Line> {
         let mut marks = self.timeline.branch().marks().iter().rev();
         let mark = marks.find(|mark| mark.event <= self.world().events() && mark.text.is_some())?;
-        let is_past = !matches!(mark.mark, Mark::Fault | Mark::Violation);
+        let is_past = mark.tick < sought_at || !matches!(mark.mark, Mark::Fault | Mark::Violation);
         Some(Line { is_past, ..Line::new(mark.event, mark.text?, "") })
     }
 

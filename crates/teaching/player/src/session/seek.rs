@@ -30,6 +30,7 @@ impl Session {
             let seeks_mark = matches!(pending.purpose, SeekPurpose::FindMark(_));
             let events = if seeks_mark { 1 } else { self.events_per_check() };
             let has_arrived = self.timeline.seek_timestamp(pending.to, events);
+            self.narrative.get_mut().sought_at = self.timeline.clock();
             if has_arrived {
                 self.check_digest(pending.to);
             }
@@ -127,6 +128,7 @@ impl Session {
         self.cancel_seek();
         self.narrative.get_mut().interrupt();
         self.timeline.seek_event(number);
+        self.narrative.get_mut().sought_at = self.timeline.clock();
     }
 
     /// Seeks to the next or previous marked event. If no such event is recorded, a forward seek

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Compartment, Language};
 use quorate_lesson::RunSide;
-use quorate_player::{ClusterOutcome, Command, OutcomeKind, Player, Session, draft_steps, race};
+use quorate_player::{
+    ClusterOutcome, Command, OutcomeKind, Player, Session, Target, draft_steps, race,
+};
 use quorate_scenario::decode;
 
 use super::viewer::Viewer;
@@ -152,7 +154,7 @@ fn every_protocol_says_that_it_is_stuck_as_soon_as_it_is() {
 
 #[test]
 fn message_loss_gets_a_warning_except_in_an_exercise() {
-    let player = player("1.raft.n5.c2.x99173.w0~800.X.L.S5~1000.net.loss.100~1001.end");
+    let player = player("1.raft.n5.c2.x99173.w0~800.X.L.S5~1000.net.loss.100~1000.end");
     let warning = player.warning(RunSide::First).expect("a warning");
     assert!(warning.reason.contains("loses messages"), "{warning:?}");
     assert_eq!(player.with_exercise(0).warning(RunSide::First), None);
@@ -183,8 +185,8 @@ fn after_a_seek_the_outcome_replaces_a_sentence_of_an_earlier_term() {
 }
 
 #[test]
-fn after_a_seek_the_outcome_replaces_a_round_that_is_over() {
-    for (end, start) in [(500, "Round"), (3_000, "The rumor died out.")] {
+fn after_a_seek_the_outcome_replaces_a_round() {
+    for (end, start) in [(500, "Not yet agreed."), (3_000, "The rumor died out.")] {
         let player = player(&format!("1.rumor.n16.c1.x3095256256.w0~40.X.L.S5~{end}.end"));
         let headline = player.headline(RunSide::First).unwrap_or_default();
         assert!(headline.starts_with(start), "{headline}");
@@ -198,4 +200,62 @@ fn a_step_keeps_its_sentence() {
     assert!((0..1_000).any(|_| player.advance(25.0, &|| true).pause.is_some()));
     let headline = player.headline(RunSide::First).unwrap_or_default();
     assert!(headline.contains("proposes ring"), "{headline}");
+}
+
+fn headline(player: &Player) -> String {
+    player.headline(RunSide::First).unwrap_or_default()
+}
+
+#[test]
+fn a_link_opens_with_a_sentence_only_at_the_time_of_its_event() {
+    let totem = "1.totem.n5.c2.x1.w0~800.X.L.S5~1200.cut.AB-CDE~2500.X.L.S6~3000.heal";
+    for (link, expected) in [
+        (&*format!("{totem}~3000.end"), "All links are restored"),
+        (&format!("{totem}~3001.end"), "2 separate rings"),
+        (&format!("{totem}~4500.end"), "Some members lack messages"),
+        ("1.raft.n5.x8060~1020.cut.D-E~1244.crash.C~2017.end", "leads term"),
+        ("1.fast-paxos.n6.x4733~457.crash.C~490.cut.A-BCDEF~575.end", "is chosen"),
+    ] {
+        let mut player = player(link);
+        assert!(headline(&player).contains(expected), "{link}: {}", headline(&player));
+        player.advance_guided(1.0, &|| true);
+        assert!(headline(&player).contains(expected), "playing {link}: {}", headline(&player));
+    }
+}
+
+#[test]
+fn a_sentence_outlasts_its_event_in_an_exercise_and_at_a_constant_speed() {
+    let mut exercise = player("1.totem.w0~900.crash.B~901.end").with_exercise(0);
+    assert_eq!(headline(&exercise), "B crashes");
+    exercise.send(RunSide::First, Command::Seek(Target::Time(902_000)));
+    assert_eq!(headline(&exercise), "B crashes");
+
+    let mut comparison = player("1.totem.w0~vs.totem~900.crash.B~900.end");
+    comparison.send(RunSide::First, Command::Play);
+    comparison.advance_unguided(100.0, &|| true);
+    for side in [RunSide::First, RunSide::Second] {
+        assert!(comparison.session(side).clock() > 900_000);
+        assert_eq!(comparison.headline(side).as_deref(), Some("B crashes"));
+    }
+}
+
+#[test]
+fn a_transitional_delivery_and_a_lost_quorum_get_their_sentences() {
+    assert_in_order(
+        "1.totem.n5.c2.x1.w0~800.X.L.S5~870.cut.AB-CDE",
+        &["in the old ring) in the transitional configuration", "installs ring 12·A"],
+    );
+    assert_in_order(
+        "1.zab.n5.c2.x1.w0.ttcp~800.X.L.S5~1200.cut.ABC-DE",
+        &["E loses its quorum and steps down"],
+    );
+}
+
+#[test]
+fn playback_fast_forwards_through_repeats_to_the_outcome() {
+    let mut viewer = Viewer::open("1.swim.n6.c0.x1~600.cut.AB-CDEF");
+    viewer.watch(60.0);
+    let outcome = ClusterOutcome::new(viewer.timeline.world(), Language::English);
+    assert_eq!(outcome.kind, OutcomeKind::Stuck, "{outcome:?}");
+    assert!(viewer.now_ms < viewer.read_at_ms() + 5_000.0, "{}", viewer.now_ms);
 }
