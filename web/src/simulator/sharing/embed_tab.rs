@@ -162,10 +162,11 @@ fn common_actions(sim: &SimulatorContext) -> Vec<(String, String)> {
     valid.collect()
 }
 
+/// `frameborder` is obsolete, but a string in `style` fails the build of an MDX site.
 fn embed_code(source: &str, title: &str, height: u32) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
-         style=\"border: 0\" allow=\"fullscreen; clipboard-write\"></iframe>",
+         frameborder=\"0\" allow=\"fullscreen; clipboard-write\"></iframe>",
         escape_attribute(source),
         escape_attribute(title),
     )
@@ -200,6 +201,12 @@ fn escape_attribute(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn border_is_removed_without_a_style_attribute() {
+        let code = embed_code("?a", "Raft", 480);
+        assert!(code.contains(r#" frameborder="0" "#) && !code.contains("style="), "{code}");
+    }
 
     #[test]
     fn attributes_are_escaped() {
