@@ -18,12 +18,31 @@ pub(super) struct KeyPress {
 impl From<&KeyboardEvent> for KeyPress {
     fn from(event: &KeyboardEvent) -> Self {
         Self {
-            name: event.key(),
+            name: latin_name(event.key(), &event.code()),
             ctrl: event.ctrl_key() || event.meta_key(),
             shift: event.shift_key(),
             alt: event.alt_key(),
         }
     }
+}
+
+/// Names a key as the table of shortcuts does. A key that types another script is named by its
+/// position on a US keyboard. Latin layouts move the letters, so their keys keep their names.
+pub(super) fn latin_name(name: String, code: &str) -> String {
+    // The blocks from Greek to Khmer, and those of East Asia.
+    if !name.starts_with(|first| matches!(first, '\u{370}'..='\u{17ff}' | '\u{3040}'..)) {
+        return name;
+    }
+    let latin = match code {
+        "BracketLeft" => "[",
+        "BracketRight" => "]",
+        "Comma" => ",",
+        "Period" => ".",
+        "Minus" => "-",
+        "Equal" => "=",
+        _ => code.strip_prefix("Key").or(code.strip_prefix("Digit")).unwrap_or(&name),
+    };
+    latin.to_owned()
 }
 
 /// A key combination.
@@ -65,11 +84,16 @@ impl Key {
         let is_same_key = match self.name {
             DIGITS => matches!(press.name.as_bytes(), [b'1'..=b'9']),
             // Shift and Caps Lock change the case of the letter.
-            name if self.ctrl => press.ctrl && name.eq_ignore_ascii_case(&press.name),
-            name => name == press.name,
+            name => name.eq_ignore_ascii_case(&press.name),
         };
-        let has_extra_modifier = press.alt || (press.ctrl && !self.ctrl);
+        let has_extra_modifier = if press.alt {
+            // Many layouts type brackets with Option, or with AltGr, which may count as Ctrl+Alt.
+            !matches!(self.name, "[" | "]")
+        } else {
+            press.ctrl && !self.ctrl
+        };
         is_same_key
+            && (press.ctrl || !self.ctrl)
             && self.shift.is_none_or(|shift| shift == press.shift)
             && (self.allows_extra_modifiers || !has_extra_modifier)
     }

@@ -54,6 +54,11 @@ fn find<S: Shortcut>(press: &KeyPress) -> Option<S> {
     S::BINDINGS.iter().find(|(key, _)| key.matches(press)).map(|(_, action)| *action)
 }
 
+/// The digit that a key press types, in any script.
+pub(crate) fn digit(event: &KeyboardEvent) -> Option<usize> {
+    KeyPress::from(event).name.parse().ok()
+}
+
 /// Listens for the key presses on the page that no other handler has consumed. `handle` returns
 /// true to consume one.
 pub(crate) fn listen(handle: impl Fn(&KeyboardEvent) -> bool + 'static) -> EventListener {
@@ -67,7 +72,7 @@ pub(crate) fn listen(handle: impl Fn(&KeyboardEvent) -> bool + 'static) -> Event
 
 #[cfg(test)]
 mod tests {
-    use super::key::DIGITS;
+    use super::key::{DIGITS, latin_name};
     use super::*;
 
     const CTRL: u8 = 1;
@@ -111,11 +116,32 @@ mod tests {
         assert_eq!(find(&press(SHIFT, "+")), Some(SimulatorKey::Faster));
         assert_eq!(find(&press(SHIFT, "9")), Some(LessonKey::Answer));
         assert_eq!(find(&press(CTRL | ALT, "?")), Some(GeneralKey::Help));
+        assert_eq!(find(&press(ALT, "[")), Some(SimulatorKey::PreviousMark));
+        assert_eq!(find(&press(CTRL | ALT, "]")), Some(SimulatorKey::NextMark));
+    }
+
+    #[test]
+    fn caps_lock_changes_nothing() {
+        assert_eq!(find(&press(0, "W")), Some(SimulatorKey::Write));
+    }
+
+    #[test]
+    fn only_keys_of_other_scripts_are_matched_by_position() {
+        let typed = |modifiers, name: &str, code| press(modifiers, &latin_name(name.into(), code));
+        assert_eq!(find(&typed(CTRL, "я", "KeyZ")), Some(GeneralKey::Undo));
+        assert_eq!(find(&typed(0, "ц", "KeyW")), Some(SimulatorKey::Write));
+        assert_eq!(find(&typed(0, "х", "BracketLeft")), Some(SimulatorKey::PreviousMark));
+        assert_eq!(find(&typed(0, "۲", "Digit2")), Some(LessonKey::Answer));
+        // German and French layouts.
+        assert_eq!(find(&typed(CTRL, "z", "KeyY")), Some(GeneralKey::Undo));
+        assert_eq!(find::<SimulatorKey>(&typed(0, "ü", "BracketLeft")), None);
+        assert_eq!(find::<SimulatorKey>(&typed(0, "z", "KeyW")), None);
     }
 
     #[test]
     fn browser_shortcuts_and_typing_are_not_captured() {
         assert_eq!(find::<SimulatorKey>(&press(CTRL, "c")), None);
+        assert_eq!(find::<SimulatorKey>(&press(CTRL, "[")), None);
         assert_eq!(find::<LessonKey>(&press(CTRL, "1")), None);
         assert_eq!(find::<LessonKey>(&press(ALT, "ArrowLeft")), None);
         assert_eq!(find::<GeneralKey>(&press(CTRL | ALT, "z")), None);

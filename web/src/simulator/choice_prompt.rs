@@ -15,7 +15,7 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         && !is_typing(event)
         && !browser::has_element("dialog[open]");
     let count = sim.player(Player::open_choice).map_or(0, |(_, prompt)| prompt.options.len());
-    let number = event.key().parse().ok().filter(|it| is_answer && (1..=count).contains(it));
+    let number = shortcuts::digit(event).filter(|it| is_answer && (1..=count).contains(it));
     number.inspect(|number| sim.send(Command::Choose(*number as u32 - 1))).is_some()
 }
 

@@ -73,7 +73,7 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         }
         LessonKey::Exit if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),
         LessonKey::Answer if is_key_available && sim.app.has_shortcuts() => {
-            let digit = event.key();
+            let Some(digit) = shortcuts::digit(event) else { return false };
             // Built-in and custom questions use the same markup.
             let selector = format!(".story-strip .story-answers li:nth-child({digit}) button");
             let Ok(Some(button)) = document().query_selector(&selector) else { return false };
