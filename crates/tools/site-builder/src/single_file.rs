@@ -15,6 +15,7 @@ const LOADER: &str = include_str!("../../../../web/static/portable.js");
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">\
     <title>Quorate</title>\
     <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\
+    <meta name=\"darkreader-lock\">\
     <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
     script-src 'unsafe-inline' blob: 'wasm-unsafe-eval'; style-src 'unsafe-inline'; \
     font-src data:; img-src data: blob:; form-action 'none'\">\n";
@@ -54,4 +55,16 @@ fn home_page(index: &str) -> Result<&str> {
     let range = index.find(r#"<div id="static-home""#).zip(index.rfind(END));
     let markup = range.and_then(|(start, end)| index.get(start..end + END.len()));
     markup.ok_or_eyre(format!("{INDEX} does not contain the home page markup"))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn every_kind_of_page_opts_out_of_dark_reader() {
+        let app = include_str!("../../../../index.html");
+        let plain_page = include_str!("../../page-builder/templates/layout.html");
+        for html in [app, plain_page, super::HEAD] {
+            assert!(html.contains(r#"<meta name="darkreader-lock""#), "{html}");
+        }
+    }
 }
