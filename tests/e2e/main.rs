@@ -101,4 +101,5 @@ mod syllabus;
 mod tiers;
 mod time;
 mod topics;
+mod translation;
 mod verification;

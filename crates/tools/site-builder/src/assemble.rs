@@ -23,6 +23,7 @@ const ACE_LICENSE: &str = "ace-license.txt";
 const FONT: &str = "inter.woff2";
 const FONT_SHEET: &str = "font.css";
 const BOOT: &str = "boot.js";
+const TRANSLATION: &str = "translation.js";
 const WORKER: &str = "worker.js";
 const SERVICE_WORKER: &str = "service-worker.js";
 /// The protocol shown on the home page. The loader requests it if the URL does not specify a
@@ -54,6 +55,9 @@ pub(crate) fn assemble(
     let (index, deferred_styles) = merge_style_sheets(&mut site, &index)?;
     let mut index = replace_wasm(&mut site, &index, program, languages, &deferred_styles, texts)?;
     let boot = stills::enable(&site.take_text(BOOT)?)?;
+    // One script saves a request.
+    let boot = site.take_text(TRANSLATION)? + boot.as_str();
+    index = replace(&index, &format!(r#"<script defer src="{TRANSLATION}"></script>"#), "")?;
     site.add(BOOT, minify::script(&boot));
 
     let icon = site.take("icon.svg")?;
@@ -212,6 +216,7 @@ mod tests {
         <link rel="stylesheet" href="./b.css"/><link rel="stylesheet" href="./lesson.css"/>
         <link rel="stylesheet" href="./comparison.css"/><link rel="stylesheet" href="./print.css"/>
         <link rel="stylesheet" href="./commands.css"/><link rel="stylesheet" href="./font.css"/>
+        <script defer src="translation.js"></script>
         <script src="./boot.js?js=web.js&amp;wasm=web_bg.wasm"></script></head>"#;
     const BINDINGS: &str = "import * as import1 from \"./__wasm_split.js\"\nfunction initSync() {}";
 
@@ -226,6 +231,7 @@ mod tests {
             site.add(name, input(name, name));
         }
         site.add(BOOT, input(BOOT, BOOT) + stills::PLACEHOLDER);
+        site.add(TRANSLATION, input(TRANSLATION, TRANSLATION));
         site.add(FONT, FONT);
         site.add(FONT_SHEET, FONT);
         site.add(ACE, input(ACE, ACE));
@@ -277,6 +283,7 @@ mod tests {
             ACE,
             "icon.svg",
             "boot.js",
+            TRANSLATION,
             "worker.js",
             "main",
             "simulator",

@@ -10,6 +10,7 @@ use crate::site::{INDEX, LICENSES, Site, replace};
 use crate::texts::{RESULTS, is_bundle};
 
 const LOADER: &str = include_str!("../../../../web/static/portable.js");
+const TRANSLATION: &str = include_str!("../../../../web/static/translation.js");
 
 /// The document head. Its content security policy forbids all network connections.
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">\
@@ -37,7 +38,7 @@ pub(crate) fn document(site: &Site) -> Result<String> {
     // The plain pages are not included. The app shows the same material.
     let home =
         replace(home_page(site.text(INDEX)?)?, r#"<a href="read/"#, r#"<a hidden href="read/"#)?;
-    writeln!(html, "<body>{home}<script>{LOADER}</script>")?;
+    writeln!(html, "<body>{home}<script>{TRANSLATION}{LOADER}</script>")?;
     Ok(html)
 }
 

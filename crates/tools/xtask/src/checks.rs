@@ -218,16 +218,18 @@ fn lint_workflows(repository: &Repository, _: Tier) -> Result<(), Failure> {
 
 /// Checks the scripts that have JSDoc types.
 fn lint_javascript(repository: &Repository, _: Tier) -> Result<(), Failure> {
-    const SCRIPT: &str = "crates/tools/bindgen/src/test_runner.cjs";
+    const SCRIPTS: [&str; 2] =
+        ["crates/tools/bindgen/src/test_runner.cjs", "web/static/translation.js"];
     let modules = install::javascript_linters(repository)?;
-    let node = |program| repository.program("node").arg(modules.join(program)).arg(SCRIPT);
-    // TypeScript finds undefined names, and knows Node's globals.
+    let node = |program| repository.program("node").arg(modules.join(program)).args(SCRIPTS);
+    // TypeScript finds undefined names, and knows the globals of Node and of browsers.
     node("eslint/bin/eslint.js")
         .args(["--rule", "no-undef: off", "--config"])
         .arg(modules.join("@eslint/js/src/configs/eslint-recommended.js"))
         .run()?;
     let tsc = node("typescript/bin/tsc").args(["--checkJs", "--noEmit", "--strict"]);
-    let tsc = tsc.args(["--skipLibCheck", "--module", "node16", "--lib", "es2022"]);
+    let tsc =
+        tsc.args(["--skipLibCheck", "--module", "node16", "--lib", "es2022,dom,dom.iterable"]);
     Ok(tsc.args(["--types", "node", "--typeRoots"]).arg(modules.join("@types")).run()?)
 }
 

@@ -82,7 +82,7 @@ pub(super) fn CodeArea(props: &CodeAreaProps) -> Html {
             if !is_loaded {
                 <p class="output-hint">{ tr!(language, "Loading…") }</p>
             }
-            <div ref={host} />
+            <div ref={host} translate="no" />
         </div>
     }
 }

@@ -207,7 +207,7 @@ fn progress(sim: &SimulatorContext, step: Option<&ShownStep>) -> Html {
                 <span><b>{ step }</b><span class="story-total">{ total }</span></span>
                 <ol aria-hidden="true">{ for dots }</ol>
             }
-            <output aria-live="off"><Clock /></output>
+            <output aria-live="off" translate="no"><Clock /></output>
         </div>
     }
 }

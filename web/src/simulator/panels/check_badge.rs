@@ -27,7 +27,10 @@ pub(crate) fn CheckBadge() -> Html {
         (0, count) => ("is-unsafe", Icon::Warning, tr!(sim, "{count} not checked")),
         (count, _) => ("is-broken", Icon::Warning, tr!(sim, "{count} violated")),
     };
+    // A stale verdict would mislead, and `translation.js` does not know every translator.
     html! {
-        <span class={classes!("check-badge", class)}>{ icon(symbol) }<span>{ label }</span></span>
+        <span class={classes!("check-badge", class)} translate="no">
+            { icon(symbol) }<span>{ label }</span>
+        </span>
     }
 }

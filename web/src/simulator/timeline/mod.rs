@@ -52,7 +52,7 @@ pub(crate) fn Timeline() -> Html {
                 <SpeedControl />
                 <FollowsClock><Scrubber /></FollowsClock>
                 <div class="run-position">
-                    <output class="clock" aria-live="off"
+                    <output class="clock" aria-live="off" translate="no"
                         aria-label={tr!(sim, "Current time")}>
                         <Clock />
                     </output>

@@ -85,7 +85,8 @@ pub(super) fn concept_title(id: &str) -> Option<&'static Phrase<0>> {
     CONCEPT_TITLES.iter().find(|(concept, _)| *concept == id).map(|(_, title)| *title)
 }
 
-/// Displays HTML from [`quorate_reference_html`], which never contains user input.
+/// Displays HTML from [`quorate_reference_html`], which never contains user input. All text must
+/// be inside elements: Yew removes the HTML by counting its nodes, and a translator adds to them.
 fn markup(html: impl Into<AttrValue>) -> Html {
     Html::from_html_unchecked(html.into())
 }

@@ -80,7 +80,7 @@ fn table_cell(
                 // Column headings are hidden on narrow screens, so each cell repeats its heading.
                 <span class="column-name">{ column.title.as_str(language) }</span>
                 <strong>
-                    <span>{ markup(cell.answer.clone()) }</span>
+                    { markup(format!("<span>{}</span>", cell.answer)) }
                     <i class="play">{ icon(Icon::Play) }</i>
                 </strong>
                 <span class="note-line">{ &cell.note }</span>
