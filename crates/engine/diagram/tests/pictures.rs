@@ -378,6 +378,9 @@ fn diagram_shows_roles_losses_and_markers() {
     for tooltip in ["Node E, crashed", "Node C, paused", "takes over"] {
         assert!(text.contains(tooltip), "{tooltip}");
     }
+    for label in [">crashed</text>", ">paused</text>"] {
+        assert!(text.contains(label), "{label}");
+    }
     assert!(diagram.lines.iter().any(|lines| lines.lost && !lines.ends.is_empty()));
     assert!(diagram.cone.as_ref().is_some_and(|cone| !cone.past_messages.is_empty()));
     let point = diagram.points[diagram.points.len() / 2];

@@ -141,6 +141,18 @@ fn a_line_under_another_is_wider_and_is_named_in_a_list() {
 }
 
 #[test]
+fn listed_curves_have_numbers_that_do_not_cover_each_other() {
+    let chart = counts(&[&[1.0, 2.0], &[3.0, 4.0], &[1.0, 2.0]]);
+    let shape = LabeledPlot::new(&chart, PlotOptions::default()).shape(None);
+    assert_eq!(texts(&shape, "series-number"), ["1", "1", "2", "2", "3", "3"]);
+    let list = find(&shape, "is-list")[0];
+    let places: Vec<_> = list.children().iter().filter_map(Shape::offset).collect();
+    for (index, place) in places.iter().enumerate() {
+        assert!(places[..index].iter().all(|other| other.distance(*place) >= 15.0), "{places:?}");
+    }
+}
+
+#[test]
 fn bars_merge_equal_columns_and_never_show_a_missing_value_as_zero() {
     let draw = |rows: &[&[f64]]| bar_chart(&counts(rows), 300.0, Language::English);
     let equal = draw(&[&[3.0, 3.0], &[5.0, 5.0]]);

@@ -1,7 +1,7 @@
 //! Draws the grid cells on a canvas.
 
 use gloo::utils::window;
-use quorate_core::{Compartment, NodeId};
+use quorate_core::NodeId;
 use quorate_diagram::{GridCell, GridDiagram, Insets, Size};
 use quorate_player::Session;
 use quorate_simulator::EventKind;
@@ -110,7 +110,7 @@ impl GridCanvas {
             let indices =
                 changed.iter().filter(|index| self.diagram.cells().get(**index) == Some(&kind));
             context.set_fill_style_str(color);
-            self.fill_cells(context, indices, cell_width(kind, pitch));
+            self.fill_cells(context, indices, cell_size(kind, pitch));
         }
     }
 
@@ -118,29 +118,25 @@ impl GridCanvas {
         &self,
         context: &CanvasRenderingContext2d,
         indices: impl Iterator<Item = &'a usize>,
-        cell_width: f64,
+        Size { width, height }: Size,
     ) {
-        if cell_width < CIRCLE_WIDTH_MIN {
+        if width < CIRCLE_WIDTH_MIN || height < width {
             // Snap to whole pixels to avoid blurring.
-            let corner_offset =
-                ((self.diagram.pitch - cell_width) / 2.0).floor() - self.diagram.pitch / 2.0;
+            let pitch = self.diagram.pitch;
+            let [left, top] =
+                [width, height].map(|side| ((pitch - side) / 2.0).floor() - pitch / 2.0);
             for cell_index in indices {
                 let center = self.diagram.at(*cell_index);
-                context.fill_rect(
-                    center.x + corner_offset,
-                    center.y + corner_offset,
-                    cell_width,
-                    cell_width,
-                );
+                context.fill_rect(center.x + left, center.y + top, width, height);
             }
             return;
         }
         context.begin_path();
         for cell_index in indices {
             let center = self.diagram.at(*cell_index);
-            context.move_to(center.x + cell_width / 2.0, center.y);
+            context.move_to(center.x + width / 2.0, center.y);
             // `arc` fails only if the radius is negative.
-            let _ = context.arc(center.x, center.y, cell_width / 2.0, 0.0, std::f64::consts::TAU);
+            let _ = context.arc(center.x, center.y, width / 2.0, 0.0, std::f64::consts::TAU);
         }
         context.fill();
     }
@@ -167,17 +163,12 @@ impl GridCanvas {
     }
 }
 
-/// Returns the width of a cell. The width depends on the node's state, so that states can be
-/// distinguished without relying on color.
-pub(super) fn cell_width(cell: GridCell, pitch: f64) -> f64 {
+/// Returns the size of a cell in whole pixels.
+pub(super) fn cell_size(cell: GridCell, pitch: f64) -> Size {
     // With tiny cells, gaps would take up more space than the cells themselves.
     let full_width = if pitch > GAPLESS_PITCH_MAX { pitch - 1.0 } else { pitch };
-    let scale = match cell {
-        GridCell::Running(Compartment::Infective) => 1.0,
-        GridCell::Running(Compartment::Removed) => 0.85,
-        GridCell::Running(Compartment::Susceptible) | GridCell::Down => 0.5,
-    };
-    (full_width * scale).round().max(1.0)
+    let Size { width, height } = cell.size(full_width);
+    Size::new(width.round().max(1.0), height.round().max(1.0))
 }
 
 /// Returns the nodes at which events occurred after event number `since`. Returns `None` if those
@@ -199,4 +190,19 @@ fn affected_nodes(session: &Session, since: u64) -> Option<Vec<NodeId>> {
         }
     }
     Some(affected_nodes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn states_differ_in_size() {
+        for pitch in 4..40 {
+            let sizes = GridCell::ALL.map(|cell| cell_size(cell, f64::from(pitch)));
+            for (index, size) in sizes.iter().enumerate() {
+                assert!(!sizes[..index].contains(size), "{pitch}: {sizes:?}");
+            }
+        }
+    }
 }

@@ -68,8 +68,7 @@ pub(super) fn Scrubber() -> Html {
     };
     let onpointerup = Callback::from(move |_: PointerEvent| dragging.set(false));
     let marks = marks.iter().map(|(slot, mark)| {
-        let is_tall = matches!(mark, Mark::Iteration | Mark::Violation);
-        let (y, height) = if is_tall { ("0", "10") } else { ("3", "7") };
+        let (y, height) = mark_extent(*mark);
         html! {
             <rect class={format!("mark {}", class::mark(*mark))} x={slot.to_string()} {y}
                 width="0.7" {height} />
@@ -204,4 +203,15 @@ fn onkeydown(sim: &SimulatorContext, end: Tick) -> Callback<KeyboardEvent> {
             (None, _) => Target::PreviousMark,
         }));
     })
+}
+
+/// The top and the height of a mark, which tell the kinds apart without color.
+const fn mark_extent(mark: Mark) -> (&'static str, &'static str) {
+    match mark {
+        Mark::Iteration | Mark::Violation => ("0", "10"),
+        Mark::Election => ("3", "7"),
+        Mark::Commit => ("6", "4"),
+        Mark::Fault => ("0", "7"),
+        Mark::TwoLeaders | Mark::Rollback => ("0", "4"),
+    }
 }

@@ -39,6 +39,19 @@ impl GridCell {
         Self::Running(Compartment::Removed),
         Self::Down,
     ];
+
+    /// The size of the cell, given the largest cell's side. States differ in size as well as in
+    /// color, and a node that is down is a dash.
+    #[must_use]
+    pub fn size(self, side: f64) -> Size {
+        let (width, height) = match self {
+            Self::Running(Compartment::Infective) => (1.0, 1.0),
+            Self::Running(Compartment::Removed) => (0.7, 0.7),
+            Self::Running(Compartment::Susceptible) => (0.4, 0.4),
+            Self::Down => (1.0, 0.3),
+        };
+        Size::new(side * width, side * height)
+    }
 }
 
 /// Counts the nodes in each state of [`GridCell::ALL`]. Returns `None` for a non-epidemic

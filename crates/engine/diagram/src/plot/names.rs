@@ -1,5 +1,5 @@
 //! Writes each curve's name beside it, with a short leading line if necessary. If the curves are
-//! too crowded for that, the names form a list below the chart.
+//! too crowded for that, they are numbered, and the names form a list below the chart.
 
 use quorate_core::{CompactSort, Origin, Stroke};
 
@@ -35,6 +35,8 @@ const UNAMBIGUOUS_CLEARANCE: f64 = 14.0;
 /// The margin of the list, and the height of its rows.
 const LIST_MARGIN: f64 = 10.0;
 const LIST_ROW: f64 = 18.0;
+const NUMBER_FONT: Font = Font::bold(11.0);
+const NUMBER_RADIUS: f64 = 7.5;
 
 /// The points that a series covers, in order.
 pub(super) struct Ink(Vec<Point>);
@@ -94,27 +96,66 @@ pub(super) fn names(plot: &Plot, inks: &[Ink]) -> (Shape, f64) {
     }
     match beside_curves(plot, inks, &curves) {
         Some(names) => (names, 0.0),
-        None => list(plot, &curves),
+        None => list(plot, inks, &curves),
     }
 }
 
-fn list(plot: &Plot, curves: &[Vec<usize>]) -> (Shape, f64) {
+fn list(plot: &Plot, inks: &[Ink], curves: &[Vec<usize>]) -> (Shape, f64) {
     let mut layer = Shape::group("names is-list").set("text-anchor", "start");
     let size = plot.options.size;
     let mut at = Point::new(LIST_MARGIN, size.height + 6.0);
-    for curve in curves {
+    let indent = 2.0 * NUMBER_RADIUS + 4.0;
+    let mut taken = Vec::new();
+    for (index, curve) in curves.iter().enumerate() {
         let entry = &plot.legend[curve[0]];
-        let (group, width) = (class::group(entry.group), HEIGHT + FONT.width(&entry.name));
+        let group = class::group(entry.group);
+        let width = indent + FONT.width(&entry.name);
         if at.x > LIST_MARGIN && at.x + width > size.width - LIST_MARGIN {
             at = Point::new(LIST_MARGIN, at.y + LIST_ROW);
         }
-        let swatch = Area::around(Point::new(at.x + 5.0, at.y), Size::new(9.0, 9.0));
-        layer.push(Shape::rect(&format!("dot {group}"), swatch, 1.0));
-        let start = Point::new(at.x + HEIGHT, at.y + 4.0);
+        let number = number_badge(index + 1, group);
+        if let Some(place) = number_place(plot, inks, curve, &taken) {
+            layer.push(number.clone().at(place));
+            taken.push(place);
+        }
+        layer.push(number.at(Point::new(at.x + NUMBER_RADIUS, at.y)));
+        let start = Point::new(at.x + indent, at.y + 4.0);
         layer.push(Shape::text(&format!("series-name {group}"), start, FONT, &entry.name));
         at.x += width + HEIGHT;
     }
     (layer, at.y + HEIGHT - size.height)
+}
+
+fn number_badge(number: usize, group: &str) -> Shape {
+    let text = Shape::text("series-number", Point::new(0.0, 4.0), NUMBER_FONT, &number.to_string());
+    Shape::group(group)
+        .with(Shape::circle("series-badge", NUMBER_RADIUS))
+        .with(text.set("text-anchor", "middle"))
+}
+
+/// The point of a curve that is furthest from the other curves, and clear of their numbers.
+fn number_place(plot: &Plot, inks: &[Ink], own: &[usize], taken: &[Point]) -> Option<Point> {
+    let Ink(curve) = main_ink(plot, inks, own)?;
+    let room = |anchor: Point| {
+        let nearest = |points: &[Point]| {
+            points.iter().map(|point| point.distance(anchor)).fold(f64::MAX, f64::min)
+        };
+        let gap = nearest(taken) - 2.0 * NUMBER_RADIUS;
+        if gap < 0.0 {
+            return gap;
+        }
+        let others = (0..inks.len()).filter(|series| !own.contains(series));
+        others.map(|series| nearest(&inks[series].0)).fold(f64::MAX, f64::min)
+    };
+    let anchors = curve.iter().step_by(curve.len().div_ceil(ANCHORS));
+    let rooms = anchors.map(|&anchor| (room(anchor), anchor));
+    rooms.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, anchor)| anchor)
+}
+
+/// Of the series that share a name, the one to label: the longest that is not a published one.
+fn main_ink<'a>(plot: &Plot, inks: &'a [Ink], own: &[usize]) -> Option<&'a Ink> {
+    let lines = own.iter().filter(|it| plot.legend[**it].origin != Origin::Published);
+    Some(&inks[*lines.max_by_key(|it| inks[**it].0.len()).or(own.first())?])
 }
 
 /// Returns `None` unless every name has a place.
@@ -139,8 +180,7 @@ fn beside_curves(plot: &Plot, inks: &[Ink], curves: &[Vec<usize>]) -> Option<Sha
 fn best_place(plot: &Plot, inks: &[Ink], own: &[usize], taken: &[Place]) -> Option<Place> {
     let bounds = Area::at(plot.plot_origin, plot.plot_size);
     let others = || inks.iter().enumerate().filter(|(it, _)| !own.contains(it)).map(|it| it.1);
-    let lines = own.iter().filter(|it| plot.legend[**it].origin != Origin::Published);
-    let Ink(curve) = &inks[*lines.max_by_key(|it| inks[**it].0.len()).or(own.first())?];
+    let Ink(curve) = main_ink(plot, inks, own)?;
     let size = Size::new(FONT.width(&plot.legend[own[0]].name), HEIGHT);
     let mut places = Vec::new();
     for (index, &anchor) in curve.iter().enumerate().step_by(curve.len().div_ceil(ANCHORS)) {

@@ -1,6 +1,6 @@
 //! Renders the space-time diagram as shapes.
 
-use quorate_core::phrase;
+use quorate_core::{Mark, phrase};
 
 use crate::graphics::font::Font;
 use crate::graphics::geometry::Point;
@@ -8,6 +8,20 @@ use crate::graphics::shape::Shape;
 use crate::space_time::{ConePaths, SpaceTimeDiagram, TOP_MARGIN};
 
 const CAPTION_FONT: Font = Font::bold(11.0);
+
+/// The marker of a notable event. Each kind has its own outline as well as a color.
+pub(super) fn marker(class: &str, mark: Mark) -> Shape {
+    let outline = match mark {
+        Mark::Commit => return Shape::circle(class, 4.0),
+        Mark::Election => "M0-6L6 4H-6Z",
+        Mark::Rollback => "M0 6L6-4H-6Z",
+        Mark::TwoLeaders => "M0-6L6 0 0 6-6 0Z",
+        Mark::Fault => "M-4-4H4V4H-4Z",
+        Mark::Iteration => "M-2-6H2V6H-2Z",
+        Mark::Violation => "M0-3L4-7 7-4 3 0 7 4 4 7 0 3-4 7-7 4-3 0-7-4-4-7Z",
+    };
+    Shape::path(class, outline)
+}
 
 impl SpaceTimeDiagram {
     /// Renders the diagram.

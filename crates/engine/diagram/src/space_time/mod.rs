@@ -147,7 +147,6 @@ const AXIS_SPACING: f64 = 110.0;
 const AXIS_LABEL_HALF: f64 = 26.0;
 /// The minimum distance between markers of the same kind on one lane.
 const MARK_SPACING: f64 = 5.0;
-const MARK_RADIUS: f64 = 4.0;
 /// The number of preceding markers that are checked for that distance.
 const RECENT_MARKS: usize = 8;
 const STANDALONE_WIDTH: f64 = 1_600.0;
@@ -455,7 +454,7 @@ impl<'a> SpaceTimeBuilder<'a> {
             (Some(text), _) => text.render(language),
             (None, _) => tr!(language, "Fault").to_owned(),
         };
-        self.marks.push(Shape::circle(&class, MARK_RADIUS).at(at).with_tooltip(&name));
+        self.marks.push(draw::marker(&class, mark).at(at).with_tooltip(&name));
     }
 
     fn finish(mut self) -> SpaceTimeDiagram {

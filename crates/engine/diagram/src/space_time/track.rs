@@ -6,8 +6,8 @@ use quorate_core::{Language, NodeId, Role, Status, Tick, Tone, text};
 use quorate_simulator::{Action, Event, EventKind, Group, World};
 
 use crate::cluster::node::stopped_label;
-use crate::graphics::text::join_phrases;
-use crate::{LaneChart, Shape, class};
+use crate::graphics::text::{join_phrases, shortened};
+use crate::{Font, LaneChart, Point, Shape, class};
 
 /// The height of a role bar, and the reduced height for a neutral role.
 const BAR_HEIGHT: f64 = 10.0;
@@ -16,6 +16,9 @@ const BAR_HEIGHT_NEUTRAL: f64 = 4.0;
 const BAR_LANE_FRACTION: f64 = 0.7;
 /// A role bar narrower than this is omitted if it touches the previous bar.
 const VISIBLE_WIDTH: f64 = 0.5;
+const LABEL_FONT: Font = Font::regular(11.0);
+/// The distance from a bar's start to its label, which clears the marker of the event there.
+const LABEL_INSET: f64 = 7.0;
 
 /// The roles of all nodes over time. Only changes are stored.
 pub(crate) struct RoleTrack {
@@ -44,6 +47,18 @@ impl RoleChange {
         let class = ["bar", class::tone(tone), class::status(status)].join(" ");
         Shape::rect(&class, chart.span(node.index(), extent, height), height / 2.0)
             .with_tooltip(&join_phrases(language, &name))
+    }
+
+    /// Names the state on its bar. A neutral role needs no name, because its bar is thinner.
+    fn label(self, start: Point, width: f64, language: Language) -> Option<Shape> {
+        let state = match stopped_label(self.status) {
+            Some(label) => label,
+            None if self.role.tone == Tone::Neutral => return None,
+            None => self.role.label,
+        };
+        let text = shortened(LABEL_FONT, state.as_str(language).to_owned(), width - LABEL_INSET);
+        let at = Point::new(start.x + LABEL_INSET, start.y + 0.35 * LABEL_FONT.size);
+        Some(Shape::text("bar-label", at, LABEL_FONT, &text).set("text-anchor", "start"))
     }
 }
 
@@ -111,6 +126,10 @@ impl RoleTrack {
                 if end - x >= VISIBLE_WIDTH || x - drawn_to >= VISIBLE_WIDTH {
                     layer.push(change.bar(chart, node, x..end.max(x + 1.0), language));
                     drawn_to = end;
+                }
+                if chart.pitch.min(end - x) >= LABEL_FONT.size {
+                    let start = Point::new(x, chart.center(node.index()));
+                    layer = layer.with_all(change.label(start, end - x, language));
                 }
             }
         }

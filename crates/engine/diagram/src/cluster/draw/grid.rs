@@ -3,7 +3,7 @@
 use quorate_core::{phrase, text};
 use quorate_simulator::World;
 
-use super::legend::{LEGEND_LINE_HEIGHT, entry, flow, remark};
+use super::legend::{LEGEND_LINE_HEIGHT, flow, remark, sized_entry};
 use crate::cluster::ClusterOptions;
 use crate::cluster::grid::{GridCell, GridDiagram};
 use crate::cluster::layout::Insets;
@@ -27,28 +27,27 @@ pub(crate) fn grid(world: &World, options: &ClusterOptions, id: String) -> (Shap
             .render(language),
     ];
     let mut entries = vec![remark(&texts[0])];
-    // The states differ in size as well as in color.
     let styles = [
-        ("grid-susceptible", 0.45, phrase!("susceptible {count}", count)),
-        ("grid-infective", 0.9, phrase!("infective {count}", count)),
-        ("grid-removed", 0.7, phrase!("removed {count}", count)),
-        ("grid-down", 0.9, phrase!("down {count}", count)),
+        ("grid-susceptible", phrase!("susceptible {count}", count)),
+        ("grid-infective", phrase!("infective {count}", count)),
+        ("grid-removed", phrase!("removed {count}", count)),
+        ("grid-down", phrase!("down {count}", count)),
     ];
-    for (state, (class, share, label)) in GridCell::ALL.into_iter().zip(styles) {
-        let side = grid.pitch * share;
+    for (state, (class, label)) in GridCell::ALL.into_iter().zip(styles) {
+        let Size { width, height } = state.size(0.9 * grid.pitch);
         let slots = || grid.cells().iter().enumerate().filter(|it| *it.1 == state);
         let mut path = String::new();
         for (slot, _) in slots() {
             let Point { x, y } = grid.at(slot);
-            push_point(&mut path, 'M', Point::new(x - side / 2.0, y));
-            push_point(&mut path, 'l', Point::new(side, 0.0));
+            push_point(&mut path, 'M', Point::new(x - width / 2.0, y));
+            push_point(&mut path, 'l', Point::new(width, 0.0));
         }
         if state != GridCell::Down || !path.is_empty() {
             let text = label.with([slots().count().into()]).render(language);
-            entries.push(entry(class, 12.0 * share, &text));
+            entries.push(sized_entry(class, state.size(11.0), &text));
             texts.push(text);
         }
-        shape.push(Shape::path(class, &path).number("stroke-width", side));
+        shape.push(Shape::path(class, &path).number("stroke-width", height));
     }
     shape = shape.with_all(grid.partition_wall(language));
     let bounds = Area::at(Point::default(), size).expanded(-4.0);

@@ -199,8 +199,11 @@ pub(super) fn remark(text: &str) -> Label {
 
 /// A square swatch and its meaning.
 pub(super) fn entry(class: &str, side: f64, meaning: &str) -> Label {
-    let size = Size::new(side, side);
-    let swatch = Shape::rect("", Area::around(Point::default(), size), side / 4.0);
+    sized_entry(class, Size::new(side, side), meaning)
+}
+
+pub(super) fn sized_entry(class: &str, size: Size, meaning: &str) -> Label {
+    let swatch = Shape::rect("", Area::around(Point::default(), size), size.height / 4.0);
     Label::join(true, &[Label { shape: Shape::group(class).with(swatch), size }, remark(meaning)])
 }
 
