@@ -32,6 +32,7 @@ const STYLE_SHEETS: &[&str] = &[
     "section-tabs",
     "miniatures",
     "plain-pages",
+    "forced-colors",
 ];
 
 /// All pages in all languages.
