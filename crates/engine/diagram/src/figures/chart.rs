@@ -62,7 +62,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
     canvas.y += if plot.events.is_some() { 58.0 } else { 26.0 };
     let below = AXIS_HEIGHT
         + band_pitch * plot.bands.len() as f64
-        + canvas.height_of(&|it| it.swatches(&legend, 0.1));
+        + canvas.height_of(&|it| it.swatches(&legend, 0.0));
     let min = if canvas.is_compact { 50.0 } else { 90.0 };
     let height = canvas.stretch(below, 1, [min, (canvas.width * 0.35).clamp(130.0, 250.0), 520.0]);
     let bounds = area(left, canvas.y, canvas.width - left - 8.0, height);
@@ -95,7 +95,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
     }
     canvas.y = bounds.bottom + AXIS_HEIGHT;
     draw_bands(canvas, plot, &frame, has_margin, band_pitch);
-    canvas.swatches(&legend, 0.1);
+    canvas.swatches(&legend, 0.0);
     if let Some((value, name)) = &plot.threshold {
         draw_threshold(canvas, &frame, *value, name);
     }

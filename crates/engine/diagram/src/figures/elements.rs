@@ -264,7 +264,12 @@ impl Canvas<'_> {
                 self.y += 22.0;
             }
             let y = self.y - 7.0;
-            self.rect(class, area(x, y - height / 2.0, 20.0, height), height / 4.0);
+            if height > 0.0 {
+                self.rect(class, area(x, y - height / 2.0, 20.0, height), height / 4.0);
+            } else {
+                // The two sides of a flat rectangle would fill each other's dashes.
+                self.shapes.push(Shape::line(class, Point::new(x, y), Point::new(x + 20.0, y)));
+            }
             self.text(Pen::NOTE.start(), Point::new(x + 26.0, y), self.width - 26.0, meaning);
             x += width + 16.0;
         }
