@@ -40,7 +40,7 @@ const CHECK_DELAY_MS: u32 = 600;
 pub(super) const TEST_RUNS: u64 = 200;
 /// The media query for the narrow layout, which places the cluster view below the code. Keep it in
 /// sync with the style sheet.
-const STACKED_LAYOUT_QUERY: &str = "(width < 1000px)";
+const STACKED_LAYOUT_QUERY: &str = "(width < 62.5em)";
 
 /// The open document, and the commands that act on it.
 #[derive(Clone, PartialEq)]

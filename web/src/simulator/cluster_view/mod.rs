@@ -54,7 +54,7 @@ pub(crate) const DEFAULT_MENU_POSITION: [i32; 2] = [24, 64];
 
 /// A media query that matches narrow screens. On these screens, the side panel is below the cluster
 /// view and covers the narration when open. Keep this query in sync with the style sheets.
-pub(crate) const NARROW_SCREEN_QUERY: &str = "(max-width: 760px)";
+pub(crate) const NARROW_SCREEN_QUERY: &str = "(width <= 47.5em)";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClusterViewProps {

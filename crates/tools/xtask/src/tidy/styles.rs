@@ -3,14 +3,15 @@
 
 use super::{File, assert_none, files};
 
-/// The conditions on the window's width that a media query may use.
+/// The conditions on the window's width that a media query may use. They are in `em`, so that the
+/// layout follows the reader's default font size. At 16 px, they range from 375 to 1,200 px.
 const BREAKPOINTS: [[&str; 2]; 6] = [
-    ["width < 375px", "width >= 375px"],
-    ["width < 560px", "width >= 560px"],
-    ["width < 640px", "width >= 640px"],
-    ["width <= 760px", "width > 760px"],
-    ["width < 1000px", "width >= 1000px"],
-    ["width < 1200px", "width >= 1200px"],
+    ["width < 23.4375em", "width >= 23.4375em"],
+    ["width < 35em", "width >= 35em"],
+    ["width < 40em", "width >= 40em"],
+    ["width <= 47.5em", "width > 47.5em"],
+    ["width < 62.5em", "width >= 62.5em"],
+    ["width < 75em", "width >= 75em"],
 ];
 
 /// The class of each shared component, and the sheet that styles it.

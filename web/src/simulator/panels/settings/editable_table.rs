@@ -32,7 +32,7 @@ pub(crate) fn EditableTable() -> Html {
         (0..setup.nodes).map(NodeId::new).map(cell).collect::<Option<Vec<_>>>().unwrap_or_default()
     });
     // A row is too low for a touch target.
-    let is_touch = use_media_query("(max-width: 760px), (pointer: coarse)");
+    let is_touch = use_media_query("(width <= 47.5em), (pointer: coarse)");
     let table = use_main_table(&sim, if is_touch { None } else { Some(add_column) }, find_cells);
     let column = column_input(&setup).filter(|_| !cells.is_empty());
     let fields = (0..).map(NodeId::new).zip(cells.iter()).filter_map(|(node, &area)| {
