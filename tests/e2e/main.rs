@@ -45,6 +45,7 @@ mod comparison;
 mod controls;
 mod course;
 mod custom_protocols;
+mod display_settings;
 mod downloads;
 mod driver;
 mod editor;

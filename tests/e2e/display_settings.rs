@@ -1,0 +1,75 @@
+//! Tests for forced colors, page zoom and a large default font.
+
+use serde_json::json;
+
+use crate::page::{Page, PageBuilder};
+
+/// A 1280 x 1024 window at 400% zoom.
+fn open_zoomed(target: &str) -> Page {
+    PageBuilder::new(target).size(320, 256).reduced_motion().open()
+}
+
+#[test]
+fn nothing_covers_the_focus_at_400_percent_zoom() {
+    let covered_controls = "
+        return [...document.querySelectorAll('main button, main input')].filter((control) => {
+            control.focus();
+            if (document.activeElement !== control) return false;
+            const { x, y, width, height } = control.getBoundingClientRect();
+            return !control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        }).map((control) => control.outerHTML.slice(0, 100))";
+    for (target, css) in [
+        ("#/lab?preset=exercise/two-leaders", ".goal-rows"),
+        ("#/lab?s=1.raft.x1~vs.zab~600.end", "#partition"),
+        ("#/gallery/lectures?select=9", ".selection-bar"),
+    ] {
+        let page = open_zoomed(target);
+        page.select(css);
+        page.flush_layout();
+        assert_eq!(page.evaluate(covered_controls), json!([]), "{target}");
+    }
+}
+
+#[test]
+fn lesson_bar_shows_the_step_when_enlarged() {
+    let is_legible = "
+        const step = document.querySelector('.story-progress b');
+        step.scrollIntoView();
+        const { left, right, y, height } = step.getBoundingClientRect();
+        const overlaps = (other) =>
+            other.left < right && other.right > left && other.top < y + height && other.bottom > y;
+        const buttons = [...document.querySelectorAll('.story-bar button')];
+        return step.closest('.story-progress').clientWidth >= right - left
+            && !buttons.some((button) => overlaps(button.getBoundingClientRect()))";
+    let page = open_zoomed("#/lab?preset=raft/figure-8&stop=4");
+    page.select(".story-progress b");
+    // A scroll bar takes some of the width.
+    page.resize(295, 256);
+    page.wait_until("the step to be legible at 400% zoom", is_legible);
+    page.resize(1280, 800);
+    page.devtools("Page.setFontSizes", json!({ "fontSizes": { "standard": 32 } }));
+    page.reload();
+    page.select(".story-progress b");
+    page.wait_until("the step to be legible with a large font", is_legible);
+}
+
+#[test]
+fn marks_survive_forced_colors() {
+    let page = PageBuilder::new("?theme=light#/lab?preset=rumor/two-halves&stop=2").open();
+    page.select(".story-mark");
+    page.select(".cell-swatch");
+    let features = [("forced-colors", "active"), ("prefers-color-scheme", "dark")];
+    let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
+    page.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
+    let styles = page.evaluate(
+        "const style = (css, part) => getComputedStyle(document.querySelector(css), part);
+        const swatches = [...document.querySelectorAll('.cell-swatch')];
+        return {
+            number: style('.story-mark', '::before').backgroundColor,
+            cellColors: new Set(swatches.map((swatch) => getComputedStyle(swatch).color)).size,
+            ink: style('html').getPropertyValue('--ink').trim(),
+        }",
+    );
+    // The ink is that of the dark theme, although the reader chose the light one.
+    assert_eq!(styles, json!({ "number": "rgb(255, 216, 77)", "cellColors": 4, "ink": "#e9ecef" }));
+}
