@@ -9,9 +9,9 @@ use crate::simulator::open;
 const TRANSLATE: &str = "
     document.body.normalize();
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const nodes = [];
-    while (walker.nextNode()) nodes.push(walker.currentNode);
-    for (const node of nodes) {
+    const texts = [];
+    while (walker.nextNode()) texts.push(walker.currentNode);
+    for (const node of texts) {
         const parent = node.parentElement;
         if (!node.data.trim() || !parent.translate || parent.closest('font, option')) continue;
         const font = document.createElement('font');
@@ -49,8 +49,9 @@ fn each_lesson_step_is_current_and_translatable() {
 
 #[test]
 fn every_change_to_translated_text_reaches_the_page() {
-    let page = PageBuilder::new("#/gallery").open();
-    page.select(".path");
+    let html = "<!doctype html><link rel=icon href=data:,><body>";
+    let page = PageBuilder::new("/blank.html").with_page("/blank.html", html).open();
+    page.evaluate(include_str!("../../web/static/translation.js"));
     let create = "
         window.line = document.body.appendChild(document.createElement('p'));
         line.append('a', 'b', document.createElement('i'), 'c');
