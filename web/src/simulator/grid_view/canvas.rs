@@ -17,7 +17,7 @@ use crate::state::Theme;
 /// look sharper at that size.
 const CIRCLE_WIDTH_MIN: f64 = 8.0;
 /// Maximum pitch (distance between cell centers) at which cells are drawn without gaps.
-const GAPLESS_PITCH_MAX: f64 = 2.0;
+const GAPLESS_PITCH_MAX: f64 = 3.0;
 
 /// The height of the legend below the grid, in pixels. Its entries wrap in a narrow view.
 const fn legend_height(width: f64) -> f64 {
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn states_differ_in_size() {
-        for pitch in 4..40 {
+        for pitch in 3..40 {
             let sizes = GridCell::ALL.map(|cell| cell_size(cell, f64::from(pitch)));
             for (index, size) in sizes.iter().enumerate() {
                 assert!(!sizes[..index].contains(size), "{pitch}: {sizes:?}");

@@ -46,7 +46,7 @@ impl GridCell {
     pub fn size(self, side: f64) -> Size {
         let (width, height) = match self {
             Self::Running(Compartment::Infective) => (1.0, 1.0),
-            Self::Running(Compartment::Removed) => (0.7, 0.7),
+            Self::Running(Compartment::Removed) => (0.75, 0.75),
             Self::Running(Compartment::Susceptible) => (0.4, 0.4),
             Self::Down => (1.0, 0.3),
         };
