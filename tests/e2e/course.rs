@@ -123,7 +123,7 @@ fn a_task_responds_only_to_its_own_element() {
     page.find("heading", "Your turn");
     page.assert_accessible();
     page.select("#stage [data-node=B] .body").click();
-    page.wait_until("a hint", "return document.body.innerText.includes('yellow outline')");
+    page.wait_until("a hint", "return document.body.innerText.includes('highlighted part')");
     page.find("heading", "Your turn");
     page.select("#stage").press(&Key::Home);
     page.press(&Key::Enter);

@@ -82,8 +82,7 @@ fn use_course_tasks(sim: &SimulatorContext) {
             && sim.player(Player::requested_action).is_some()
         {
             let is_correct = is_highlighted(target, &sim.scene().highlights);
-            let hint =
-                Notice::Text(text!("For this task, select the part with the yellow outline."));
+            let hint = Notice::Text(text!("For this task, select the highlighted part."));
             sim.app.dispatch(AppAction::SetNotice((!is_correct).then_some(hint)));
             if is_correct {
                 sim.send(Command::Continue);
