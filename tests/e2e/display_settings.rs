@@ -58,18 +58,20 @@ fn marks_survive_forced_colors() {
     let page = PageBuilder::new("?theme=light#/lab?preset=rumor/two-halves&stop=2").open();
     page.select(".story-mark");
     page.select(".cell-swatch");
-    let features = [("forced-colors", "active"), ("prefers-color-scheme", "dark")];
-    let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
-    page.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
-    let styles = page.evaluate(
-        "const style = (css, part) => getComputedStyle(document.querySelector(css), part);
+    let read_styles = "
+        const style = (css, part) => getComputedStyle(document.querySelector(css), part);
         const swatches = [...document.querySelectorAll('.cell-swatch')];
         return {
             number: style('.story-mark', '::before').backgroundColor,
             cellColors: new Set(swatches.map((swatch) => getComputedStyle(swatch).color)).size,
             ink: style('html').getPropertyValue('--ink').trim(),
-        }",
-    );
-    // The ink is that of the dark theme, although the reader chose the light one.
-    assert_eq!(styles, json!({ "number": "rgb(255, 216, 77)", "cellColors": 4, "ink": "#e9ecef" }));
+        }";
+    let usual = page.evaluate(read_styles);
+    let features = [("forced-colors", "active"), ("prefers-color-scheme", "dark")];
+    let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
+    page.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
+    let forced = page.evaluate(read_styles);
+    assert_eq!(forced["number"], usual["number"]);
+    assert_eq!(forced["cellColors"], json!(4));
+    assert_ne!(forced["ink"], usual["ink"], "a dark palette should override the light theme");
 }

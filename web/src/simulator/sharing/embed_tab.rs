@@ -204,7 +204,7 @@ mod tests {
 
     #[test]
     fn border_is_removed_without_a_style_attribute() {
-        let code = embed_code("?a", "Raft", 480);
+        let code = embed_code("?a", "A run", 480);
         assert!(code.contains(r#" frameborder="0" "#) && !code.contains("style="), "{code}");
     }
 

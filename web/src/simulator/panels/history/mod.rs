@@ -192,9 +192,9 @@ fn reasons(sim: &SimulatorContext, history: &RunHistory, analysis: &Analysis) ->
         );
     }
     let minimality_note: &Phrase<0> = if history.has_minimal_conflict() {
-        phrase!("The operations marked “!” form a minimal conflicting set.")
+        phrase!("The operations in thick red boxes form a minimal conflicting set.")
     } else {
-        phrase!("The operations marked “!” conflict. This set may not be minimal.")
+        phrase!("The operations in thick red boxes conflict. This set may not be minimal.")
     };
     reasons.push(sim.tr(minimality_note).to_owned());
     if analysis.operation_verdicts.values().any(|it| it.rank.is_some()) {
