@@ -222,7 +222,7 @@ pub fn has_diagrams(protocol: &dyn AnyProtocol) -> bool {
     definition(protocol).is_some_and(|definition| definition.declarations.diagrams.is_some())
 }
 
-fn definition(protocol: &dyn AnyProtocol) -> Option<&'static Definition> {
+pub(crate) fn definition(protocol: &dyn AnyProtocol) -> Option<&'static Definition> {
     let source = protocol.source()?;
     let registry = REGISTRY.lock().unwrap_or_else(PoisonError::into_inner);
     let found = registry.protocols.iter().rfind(|it| std::ptr::eq(it.0.source, source))?;

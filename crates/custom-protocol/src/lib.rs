@@ -53,7 +53,7 @@ pub use definition::{
 pub use diagnostic::Diagnostic;
 pub use diagram::diagram_error;
 pub use highlight::{KEYWORDS, Token, TokenKind, tokenize};
-pub use inspect::ScriptValue;
+pub use inspect::{ScriptValue, timer_and_message_names};
 pub use node::{ConsoleLine, Execution, StateField, execution, printed, run_warnings, state};
 pub use outcome::{final_state, is_narrated};
 pub use sandbox::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};

@@ -213,7 +213,7 @@ impl Execution {
             let setup = &self.trial.setup;
             let deadline = Argument::Duration(within(&setup.parameters, setup.nodes.into()));
             let mut message: LocalizedMessage = text!(
-                "{requirement} This did not happen within {deadline}, although a majority of nodes \
+                "{requirement} This did not happen within {deadline}, although enough nodes \
                  were up and connected.",
                 requirement = Argument::Phrase(statement)
             )

@@ -9,7 +9,9 @@ use quorate_custom_protocol::{Diagnostic, compile_with_checker};
 use quorate_scenario::Scenario;
 
 use crate::labs::LABS;
+use crate::names::Names;
 use crate::plan::TestPlan;
+use crate::probe::Probe;
 use crate::runner::TestRun;
 use crate::schedule::Schedule;
 use crate::test::{Depth, Test};
@@ -29,6 +31,8 @@ pub struct Lab {
     pub(crate) messages: &'static [&'static str],
     /// The timers that the fault schedules refer to.
     pub(crate) timers: &'static [&'static str],
+    /// Finds a solution's names, given the step's number. `None` if the tests need no name.
+    pub(crate) find_names: Option<fn(&mut Probe, usize) -> Names>,
     /// The deadline for liveness properties, in milliseconds.
     pub(crate) deadline: u64,
     /// The number of the first step whose solution must handle the nemesis's client requests.
@@ -207,7 +211,7 @@ impl Step {
     /// # Errors
     /// Returns the first compile error.
     pub fn compile(self, code: &str) -> Result<&'static dyn AnyProtocol, Diagnostic> {
-        self.compile_with(code, None)
+        self.compile_with(code, None, &self.names(code)?)
     }
 
     /// Returns a fault-free scenario that runs the given solution.
@@ -215,7 +219,9 @@ impl Step {
     /// # Errors
     /// Returns the first compile error.
     pub fn scenario(self, code: &str) -> Result<Scenario, Diagnostic> {
-        let trial = Schedule::new(&self.tests()[0], 1).parse(self.compile(code)?).to_trial();
+        let names = self.names(code)?;
+        let protocol = self.compile_with(code, None, &names)?;
+        let trial = Schedule::new(&self.tests()[0], 1).parse(protocol, &names).to_trial();
         Ok(Scenario { actions: trial.actions, ..Scenario::new(trial.setup) })
     }
 
@@ -240,35 +246,47 @@ impl Step {
         }
     }
 
+    /// Runs a solution briefly, to find the names that differ from the instructions.
+    pub(crate) fn names(self, code: &str) -> Result<Names, Diagnostic> {
+        let Some(find_names) = self.lab.find_names else { return Ok(Names::default()) };
+        quorate_custom_protocol::install();
+        // A solution's declarations may refer to the checker's properties.
+        let protocol = compile_with_checker(code, &self.declarations(&Names::default()))
+            .or_else(|_| self.compile_with(code, None, &Names::default()))?;
+        Ok(find_names(&mut Probe::new(protocol), self.number()))
+    }
+
     pub(crate) fn compile_with(
         self,
         code: &str,
         test: Option<&Test>,
+        names: &Names,
     ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
         quorate_custom_protocol::install();
-        compile_with_checker(code, &self.checker(test))
+        compile_with_checker(code, &self.checker(test, names))
     }
 
     /// Adds the explanations up to this step to a solution's checker.
     pub(crate) fn with_explanations(
         self,
         protocol: &dyn AnyProtocol,
+        names: &Names,
     ) -> Option<&'static dyn AnyProtocol> {
         let source = protocol.source()?;
-        let rules = self
-            .lab
-            .explanations
-            .iter()
-            .filter(|(step, rule)| *step <= self.number() && !source.checker.contains(rule));
-        let checker = rules.fold(source.checker.to_owned(), |all, (_, rule)| all + "\n" + *rule);
+        let mut checker = source.checker.to_owned();
+        for (step, rule) in self.lab.explanations {
+            let rule = names.adapt_source(rule);
+            if *step <= self.number() && !checker.contains(&rule) {
+                checker = checker + "\n" + rule.as_str();
+            }
+        }
         compile_with_checker(source.code, &checker).ok()
     }
 
     /// Returns the Rhai source of the checker.
-    pub(crate) fn checker(self, test: Option<&Test>) -> String {
+    pub(crate) fn checker(self, test: Option<&Test>, names: &Names) -> String {
         let extra_properties = test.map_or("", |test| test.extra_properties);
-        let declarations = self.declarations();
-        let mut parts = vec![declarations.as_str()];
+        let mut parts = Vec::<&str>::new();
         parts.extend(self.lab.steps[..=self.index].iter().flat_map(|step| step.properties));
         parts.extend(self.definition().local_properties);
         if !parts.contains(&extra_properties) {
@@ -277,13 +295,16 @@ impl Step {
         if test.is_none_or(|test| test.checks_rules) {
             parts.extend(self.lab.steps[..=self.index].iter().flat_map(|step| step.rules));
         }
-        parts.join("\n")
+        let properties = names.adapt_source(&parts.join("\n"));
+        format!("{}{}\n{properties}", self.declarations(names), names.convention())
     }
 
     /// Declares `STEP` and `PROTOCOL`, which specifies every setting that affects the tests, so
     /// that the student's code cannot override them.
-    fn declarations(self) -> String {
+    fn declarations(self, names: &Names) -> String {
         let Lab { service, quorum, messages, timers, deadline, .. } = self.lab;
+        let mut messages = messages.to_vec();
+        messages.extend(names.messages());
         let StepDefinition { checks, faults, .. } = self.definition();
         format!(
             "const PROTOCOL = #{{\n    \

@@ -17,6 +17,9 @@
 //! checker also compares each handler's effects with the numbered rules of the instructions. These
 //! checks exempt the known safe designs, which are in `tests/variants`.
 //!
+//! **A name never decides a pass.** A [`probe`] run shows what a solution calls its timers and
+//! messages. The tests adopt these [`names`], or fail with a *Lab convention*.
+//!
 //! **Explanations never change a grade.** A run that has failed is repeated with further rules. If
 //! a handler breaks one of them, the failure is reported there, rather than at its late effect.
 //!
@@ -38,8 +41,10 @@ mod execution;
 mod lab;
 mod labs;
 mod minimize;
+mod names;
 mod observations;
 mod plan;
+mod probe;
 mod reading;
 mod report;
 mod runner;

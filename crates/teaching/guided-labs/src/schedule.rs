@@ -8,6 +8,7 @@ use quorate_scenario::parse_action;
 use quorate_simulator::{Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp};
 
 use crate::episodes::{DEADLINE, Episodes};
+use crate::names::Names;
 use crate::test::Test;
 
 /// The percentage of variations that the nemesis continues. These runs cost several times as much.
@@ -253,7 +254,7 @@ impl Schedule {
 
     /// Parses the actions. `protocol` must have been compiled with the lab's checker, which
     /// declares every message type and timer that a schedule uses.
-    pub(crate) fn parse(&self, protocol: &'static dyn AnyProtocol) -> Episodes {
+    pub(crate) fn parse(&self, protocol: &'static dyn AnyProtocol, names: &Names) -> Episodes {
         let nodes = self.nodes.len() as u16;
         let mut setup = Setup { nodes, clients: CLIENTS_MAX, ..Setup::new(protocol, self.seed) };
         if self.has_fast_network {
@@ -261,10 +262,11 @@ impl Schedule {
         }
         let deadline = setup.parameters.get(DEADLINE) + self.deadline_extension as u32;
         setup.parameters.set(protocol.meta(), DEADLINE, deadline);
-        let parse = |(time, text): &(u64, String)| ScheduledAction {
-            at: Timestamp::at(time * self.time_unit),
-            action: parse_action(text, &setup)
-                .unwrap_or_else(|_| unreachable!("invalid action in a lab's schedule: {text}")),
+        let parse = |(time, text): &(u64, String)| {
+            let mut action = parse_action(text, &setup)
+                .unwrap_or_else(|_| unreachable!("invalid action in a lab's schedule: {text}"));
+            names.adapt_action(&mut action, protocol);
+            ScheduledAction { at: Timestamp::at(time * self.time_unit), action }
         };
         let list = self.episodes.iter().map(|it| it.iter().map(parse).collect()).collect();
         Episodes { setup, list, min_duration: self.min_duration * MILLISECOND }

@@ -6,6 +6,7 @@ use quorate_custom_protocol::Diagnostic;
 use crate::execution::{Execution, FailureKind, Outcome, Violation};
 use crate::lab::Step;
 use crate::minimize::Minimizer;
+use crate::names::Names;
 use crate::plan::{UnitResult, WorkUnit};
 use crate::report::Failure;
 use crate::schedule::Schedule;
@@ -17,6 +18,7 @@ const EXPLAINED_EVENTS_MAX: u64 = 1_500;
 /// step.
 pub struct Tester {
     step: Step,
+    names: Names,
     /// One compiled protocol per test, which combines the solution with that test's checker.
     protocols: Vec<&'static dyn AnyProtocol>,
 }
@@ -25,6 +27,7 @@ pub struct Tester {
 pub struct Work {
     unit: WorkUnit,
     step: Step,
+    names: Names,
     execution: Execution,
     /// The failure of `execution`, while the run is repeated to explain it.
     explanation: Option<(Violation, Option<Execution>)>,
@@ -38,8 +41,9 @@ impl Tester {
     /// # Errors
     /// Returns the first compile error.
     pub fn new(step: Step, code: &str) -> Result<Self, Diagnostic> {
-        let protocols = step.tests().iter().map(|it| step.compile_with(code, Some(it)));
-        Ok(Self { step, protocols: protocols.collect::<Result<_, _>>()? })
+        let names = step.names(code)?;
+        let protocols = step.tests().iter().map(|it| step.compile_with(code, Some(it), &names));
+        Ok(Self { step, protocols: protocols.collect::<Result<_, _>>()?, names })
     }
 
     /// Executes a unit.
@@ -53,10 +57,11 @@ impl Tester {
     #[must_use]
     pub fn start(&self, unit: WorkUnit) -> Work {
         let schedule = Schedule::new(&self.step.tests()[unit.test], unit.seed);
-        let episodes = schedule.parse(self.protocols[unit.test]);
+        let episodes = schedule.parse(self.protocols[unit.test], &self.names);
         let nemesis = schedule.nemesis_period().filter(|_| self.step.allows_nemesis());
         let execution = Execution::new(episodes, nemesis);
-        Work { unit, step: self.step, execution, explanation: None, minimization: None }
+        let names = self.names.clone();
+        Work { unit, step: self.step, names, execution, explanation: None, minimization: None }
     }
 }
 
@@ -109,7 +114,8 @@ impl Work {
             return None;
         }
         let mut episodes = self.execution.episodes();
-        episodes.setup.protocol = self.step.with_explanations(episodes.setup.protocol)?;
+        episodes.setup.protocol =
+            self.step.with_explanations(episodes.setup.protocol, &self.names)?;
         Some(Execution::new(episodes, None))
     }
 

@@ -6,6 +6,7 @@ use quorate_core::Digest;
 
 use crate::lab::{Lab, Step};
 use crate::labs::LABS;
+use crate::names::Names;
 use crate::schedule::Schedule;
 use crate::test::{Depth, Test};
 
@@ -24,5 +25,5 @@ pub fn tests_version() -> &'static str {
 fn digest(step: Step, test: &Test) -> u64 {
     let runs = test.runs_at(Depth::Thorough);
     let schedules = [1, 2, 3, runs].map(|seed| Schedule::new(test, seed.into()).digest());
-    Digest::of(&(step.checker(Some(test)), test.runs, runs, schedules))
+    Digest::of(&(step.checker(Some(test), &Names::default()), test.runs, runs, schedules))
 }

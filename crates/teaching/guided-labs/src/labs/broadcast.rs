@@ -22,6 +22,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "majority",
     messages: &[],
     timers: &[],
+    find_names: None,
     deadline: 3000,
     first_nemesis_step: 1,
     explanations: &[

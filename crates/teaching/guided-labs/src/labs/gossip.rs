@@ -21,6 +21,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "majority",
     messages: &[],
     timers: &[],
+    find_names: None,
     deadline: 8000,
     first_nemesis_step: 1,
     explanations: &[

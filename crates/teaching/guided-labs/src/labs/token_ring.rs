@@ -7,6 +7,8 @@ use quorate_core::{NodeId, phrase};
 
 use super::{COPY_BUDGET, REQUESTS_IN};
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
+use crate::names::{Name, Names};
+use crate::probe::Probe;
 use crate::schedule::Schedule;
 use crate::test::Test;
 
@@ -23,6 +25,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "all",
     messages: &["Token", "Data"],
     timers: &[],
+    find_names: Some(find_names),
     deadline: 5000,
     first_nemesis_step: 1,
     explanations: &[
@@ -114,6 +117,18 @@ const SAFE_DELIVERY: StepDefinition = StepDefinition {
         Test::new("random", phrase!("Random faults"), 14, random_faults).with_variations(30),
     ],
 };
+
+/// An idle ring passes its token around. The checker itself requires the name `Data`.
+fn find_names(probe: &mut Probe, _step: usize) -> Names {
+    probe.run_for(300);
+    let messages = probe.messages();
+    let mut names = Names::default();
+    let is_circulating = messages.len() > 10;
+    if is_circulating && messages.iter().all(|message| message.name != "Token") {
+        names.require(Name::Message("Token"));
+    }
+    names
+}
 
 /// Returns a link of the four-node ring, in script syntax.
 fn link_from(node: NodeId) -> String {

@@ -3,7 +3,7 @@
 use crate::mistakes::{Mistake, assert_caught};
 use crate::solutions::assert_variations_pass;
 
-const MISTAKES: &[Mistake] = &[
+pub(crate) const MISTAKES: &[Mistake] = &[
     Mistake {
         description: "stamps are not compared",
         caught_by: "gossip/1 late-write LastWriterWins",

@@ -4,6 +4,7 @@ mod content;
 mod explanations;
 mod gossip;
 mod mistakes;
+mod names;
 mod runner;
 mod solutions;
 mod token_ring;

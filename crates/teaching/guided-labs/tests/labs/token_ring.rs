@@ -3,7 +3,7 @@
 use crate::mistakes::{Mistake, assert_caught};
 use crate::solutions::assert_variations_pass;
 
-const MISTAKES: &[Mistake] = &[
+pub(crate) const MISTAKES: &[Mistake] = &[
     Mistake {
         description: "a request is broadcast without the token",
         caught_by: "token-ring/1 delivers TokenRing",

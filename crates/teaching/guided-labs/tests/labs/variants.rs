@@ -42,6 +42,12 @@ fn variants() -> BTreeMap<String, Variant> {
     variants
 }
 
+/// Returns the name, the step and the code of each variant that must fail.
+pub(crate) fn faulty_variants() -> Vec<(String, Step, String)> {
+    let faulty = variants().into_iter().filter(|(_, variant)| variant.verdict == Verdict::Fails);
+    faulty.map(|(name, variant)| (name, variant.last_step(), variant.code())).collect()
+}
+
 impl Variant {
     fn last_step(&self) -> Step {
         find_lab(&self.lab).expect("the lab should exist").last_step()

@@ -14,6 +14,8 @@ fn eventually_election(nodes, event) {
 fn invariant_random_timeouts(nodes, event) {
     // A test may itself fire several timers at 10 ms.
     if event.type != "timer" || event.name != "election" || event.time == 10 { return; }
+    // A timer that fires without an election may poll a deadline that does vary.
+    if event.messages_sent.is_empty() { return; }
     this.times = (this.times ?? []) + [event.time];
     if this.times.len() == 5 && this.times[0] == event.time {
         return #{

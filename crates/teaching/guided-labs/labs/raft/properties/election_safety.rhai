@@ -27,7 +27,9 @@ fn has_common_leader(nodes) {
     if leader == () { return false; }
     for node in nodes {
         if !node.up || node.id == leader.id { continue; }
-        if node.leader != leader.id || node.disk.term != leader.disk.term { return false; }
+        // Only step 3 requires the field this.leader.
+        let follows = if STEP > 3 && "leader" !in leader { node.role == "follower" } else { node.leader == leader.id };
+        if !follows || node.disk.term != leader.disk.term { return false; }
     }
     true
 }

@@ -96,7 +96,8 @@ fn missed_restart(i, missed) {
 fn is_lab_message(msg) {
     type_of(msg.term) == "i64" && switch msg.type {
         "AppendEntries" | "AppendEntriesReply" => true,
-        "RequestVote" => msg.len() == 2 || msg.len() == 4 && "last_log_index" in msg && "last_log_term" in msg,
+        "RequestVote" => msg.len() == 2 || msg.len() == 4 && ("last_log_index" in msg && "last_log_term" in msg
+            || msg.values().filter(|value| type_of(value) == "i64").len() == 3),
         "RequestVoteReply" => msg.len() == 3 && "granted" in msg,
         _ => false,
     }

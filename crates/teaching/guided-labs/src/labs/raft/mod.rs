@@ -7,6 +7,7 @@
 //! retries.
 
 mod long_logs;
+mod names;
 mod rules;
 mod terms;
 
@@ -54,6 +55,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "majority",
     messages: &["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"],
     timers: &["election", "heartbeat"],
+    find_names: Some(names::find),
     deadline: 8000,
     first_nemesis_step: 1,
     explanations: &[

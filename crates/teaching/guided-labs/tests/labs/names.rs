@@ -1,0 +1,118 @@
+//! Tests that a solution's choice of names never turns a failure into a pass.
+
+use quorate_core::Language::English;
+use quorate_guided_labs::{Failure, Step, TestPlan, TestRun};
+
+use crate::runner::replay;
+use crate::variants::faulty_variants;
+use crate::{gossip, patched_solution, solution, step, test_run, token_ring};
+
+const TIMERS: &str = "election heartbeat retry resend retransmit gossip";
+/// These lists omit the names that a lab requires, because renaming those fails at once.
+const MESSAGES: &str = "RequestVote RequestVoteReply AppendEntries AppendEntriesReply Prepare \
+    Decided Ack Update Digest";
+const FIELDS: &str = "granted success last_log_index last_log_term prev_log_index prev_log_term \
+    entries leader_commit match_index next_index voted_for votes leader sessions promised \
+    accepted_ballot accepted_value holders token_seq aru_id rtr stamp";
+
+/// Adds a prefix to these words. A role is a value rather than a name, so it stays.
+fn rename(code: &str, names: &str) -> String {
+    let is_separator = |it: char| !it.is_alphanumeric() && it != '_';
+    let mut renamed = String::new();
+    for piece in code.split_inclusive(is_separator) {
+        if names.split(' ').any(|name| name == piece.trim_end_matches(is_separator)) {
+            renamed.push_str("my_");
+        }
+        renamed.push_str(piece);
+    }
+    renamed.replace("\"my_leader\"", "\"leader\"")
+}
+
+fn failure(step: Step, test: &str, code: &str) -> Option<Failure> {
+    assert!(step.tests().iter().any(|it| it.id == test), "{step} {test}");
+    let run = test_run(step, code).with_runs(|it| if it.id == test { 2 } else { 0 });
+    Some(run.without_minimization().finish().first_failure()?.1.clone())
+}
+
+#[test]
+fn figure_8_is_staged_and_replayed_with_the_timers_of_the_solution() {
+    let step = step("raft/5");
+    let bug = ("if this.term_at(index) != this.disk.term { return; }", "");
+    for (name, id) in [("election_timeout", "election-timeout"), ("timer", "timer")] {
+        let name = format!("{name:?}");
+        let patch = [(r#""election""#, &*name), (r#""heartbeat""#, r#""beat""#), bug];
+        assert_eq!(failure(step, "earlier-entry", &patched_solution(step, &patch[..2])), None);
+        let failure = failure(step, "earlier-entry", &patched_solution(step, &patch));
+        let run = failure.expect("the bug should be found").original;
+        assert!(run.script.contains(&format!(" {id}\n")) && run.script.contains(" beat\n"));
+        assert_eq!(replay(&run), ["LeaderCompleteness"]);
+    }
+}
+
+#[test]
+fn renamed_solution_gets_the_same_runs() {
+    for (name, tests) in
+        [("raft/5", ["no-quorum", "2/timers"]), ("paxos/4", ["1/sizes", "ballots"])]
+    {
+        let code = solution(step(name));
+        let renamed = [TIMERS, MESSAGES, FIELDS].iter().fold(code.clone(), |c, it| rename(&c, it));
+        let [expected, actual] = [code, renamed].map(|code| {
+            let run = test_run(step(name), &code);
+            run.with_runs(|it| if tests.contains(&it.id) { 2 } else { 0 }).finish().clone()
+        });
+        assert_eq!(actual, expected, "{name}");
+    }
+}
+
+#[test]
+fn name_that_the_tests_cannot_replace_is_a_convention() {
+    let second_timer = ("fn on_start() {", r#"fn on_start() { set_timer("stats", 900);"#);
+    let shared_type =
+        [("\"RequestVoteReply\"", "\"Ack\""), ("type: \"AppendEntriesReply", "type: \"Ack")];
+    for (name, patch, expected) in [
+        ("raft/3", &[(r#""election""#, r#""timeout""#), second_timer][..], "election"),
+        ("raft/1", &[(r#""election""#, r#""`${x}\"""#)], "election"),
+        ("raft/4", &shared_type, "AppendEntriesReply"),
+        ("paxos/5", &[("\"Pr", "\"pr"), ("\"Accept", "\"accept")], "Promise"),
+        ("paxos/2", &[("\"Accepted", "\"Ack")], "Accepted"),
+        ("token-ring/1", &[("\"Token", "\"token")], "Token"),
+    ] {
+        let error = step(name).check(&patched_solution(step(name), patch)).expect_err(name);
+        let is_named = error.contains(&format!("{expected:?}"));
+        assert!(error.contains("Lab convention") && is_named, "{name}: {error}");
+    }
+}
+
+/// Set `VARIANTS` to a comma-separated list of name fragments to test only some variants.
+#[test]
+#[ignore = "slow: grades each faulty variant up to three times"]
+fn renamed_faulty_variants_fail() {
+    let filter = std::env::var("VARIANTS").unwrap_or_default();
+    let mut variants = faulty_variants();
+    for mistake in gossip::MISTAKES.iter().chain(token_ring::MISTAKES) {
+        let step = step(mistake.caught_by.split(' ').next().unwrap_or_default());
+        let name = format!("{step} {}", mistake.description);
+        variants.push((name, step, patched_solution(step, mistake.patch)));
+    }
+    variants.retain(|(name, ..)| filter.split(',').any(|part| name.contains(part)));
+    assert!(!variants.is_empty());
+    let mut problems = Vec::new();
+    for (name, step, code) in variants {
+        for (kind, names) in [("timers", TIMERS), ("messages", MESSAGES), ("fields", FIELDS)] {
+            let renamed = rename(&code, names);
+            if renamed == code {
+                continue;
+            }
+            let plan = TestPlan::new(step, step.grading_depth());
+            let plan = plan.without_minimization().stop_at_first_failure();
+            let mut run = TestRun::with_plan(plan, &renamed).expect("the variant should compile");
+            let report = run.finish();
+            let message = report.first_failure().map(|(_, failure)| failure.message.get(English));
+            println!("{name}, {kind}: {} runs, {message:?}", report.effort.runs);
+            if message.is_none() {
+                problems.push(format!("{name} passes with other {kind}"));
+            }
+        }
+    }
+    assert_eq!(problems, [""; 0]);
+}
