@@ -302,9 +302,12 @@ impl Step {
     /// Declares `STEP` and `PROTOCOL`, which specifies every setting that affects the tests, so
     /// that the student's code cannot override them.
     fn declarations(self, names: &Names) -> String {
-        let Lab { service, quorum, messages, timers, deadline, .. } = self.lab;
+        let Lab { service, quorum, messages, deadline, .. } = self.lab;
         let mut messages = messages.to_vec();
         messages.extend(names.messages());
+        // A timer's random delays depend on its position, so an alias takes the original's place.
+        let mut timers: Vec<_> = self.lab.timers.iter().map(|name| names.timer(name)).collect();
+        timers.extend(self.lab.timers.iter().filter(|name| names.timer(name) != **name));
         let StepDefinition { checks, faults, .. } = self.definition();
         format!(
             "const PROTOCOL = #{{\n    \

@@ -60,6 +60,14 @@ impl Names {
         aliases.map(|(_, alias)| alias.as_str())
     }
 
+    /// Returns the solution's name for a timer.
+    pub(crate) fn timer(&self, name: &'static str) -> &str {
+        match self.aliases.iter().find(|(other, _)| *other == Name::Timer(name)) {
+            Some((_, alias)) => alias,
+            None => name,
+        }
+    }
+
     /// Returns the Rhai source of the property that reports a missing name.
     pub(crate) fn convention(&self) -> String {
         let (kind, name) = match self.missing {

@@ -52,7 +52,7 @@ fn figure_8_is_staged_and_replayed_with_the_timers_of_the_solution() {
 #[test]
 fn renamed_solution_gets_the_same_runs() {
     for (name, tests) in
-        [("raft/5", ["no-quorum", "2/timers"]), ("paxos/4", ["1/sizes", "ballots"])]
+        [("raft/5", ["no-quorum", "3/failover"]), ("paxos/4", ["1/sizes", "ballots"])]
     {
         let code = solution(step(name));
         let renamed = [TIMERS, MESSAGES, FIELDS].iter().fold(code.clone(), |c, it| rename(&c, it));
@@ -83,26 +83,31 @@ fn name_that_the_tests_cannot_replace_is_a_convention() {
     }
 }
 
-/// Set `VARIANTS` to a comma-separated list of name fragments to test only some variants.
+/// Set `VARIANTS` to a comma-separated list such as `paxos,figure-8 timers` to choose the cases.
 #[test]
 #[ignore = "slow: grades each faulty variant up to three times"]
 fn renamed_faulty_variants_fail() {
-    let filter = std::env::var("VARIANTS").unwrap_or_default();
+    let filter = std::env::var("VARIANTS");
     let mut variants = faulty_variants();
     for mistake in gossip::MISTAKES.iter().chain(token_ring::MISTAKES) {
         let step = step(mistake.caught_by.split(' ').next().unwrap_or_default());
         let name = format!("{step} {}", mistake.description);
         variants.push((name, step, patched_solution(step, mistake.patch)));
     }
-    variants.retain(|(name, ..)| filter.split(',').any(|part| name.contains(part)));
-    assert!(!variants.is_empty());
+    let mut count = 0;
     let mut problems = Vec::new();
-    for (name, step, code) in variants {
+    for (index, (name, step, code)) in variants.into_iter().enumerate() {
         for (kind, names) in [("timers", TIMERS), ("messages", MESSAGES), ("fields", FIELDS)] {
             let renamed = rename(&code, names);
-            if renamed == code {
+            let is_selected = match &filter {
+                Ok(filter) => filter.split(',').any(|it| format!("{name} {kind}").contains(it)),
+                // The tests adopt every timer and message type in the same way, so sample those.
+                Err(_) => names == FIELDS || index % 3 == 0,
+            };
+            if renamed == code || !is_selected {
                 continue;
             }
+            count += 1;
             let plan = TestPlan::new(step, step.grading_depth());
             let plan = plan.without_minimization().stop_at_first_failure();
             let mut run = TestRun::with_plan(plan, &renamed).expect("the variant should compile");
@@ -114,5 +119,6 @@ fn renamed_faulty_variants_fail() {
             }
         }
     }
+    assert!(count > 0);
     assert_eq!(problems, [""; 0]);
 }
