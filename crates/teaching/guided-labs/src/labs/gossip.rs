@@ -10,6 +10,7 @@ use crate::schedule::{Schedule, group};
 use crate::test::Test;
 
 const REPLICAS: &str = include_str!("../../labs/gossip/properties/replicas.rhai");
+const CERTIFICATES: &str = include_str!("../../labs/gossip/properties/death_certificates.rhai");
 const MESSAGE_BUDGET: &str = include_str!("../../labs/gossip/properties/message_budget.rhai");
 
 const ALL_FAULTS: &[&str] = &["crash", "delay", "duplication", "loss", "partition"];
@@ -36,9 +37,9 @@ const LAST_WRITER_WINS: StepDefinition = StepDefinition {
     api: &["broadcast", "deliver", "reply", "me"],
     faults: &["delay", "duplication"],
     checks: &[],
-    properties: &[REPLICAS, REQUESTS_IN],
+    properties: &[REQUESTS_IN],
     rules: &[],
-    local_properties: &[],
+    local_properties: &[REPLICAS],
     tests: &[
         Test::new("replicates", phrase!("Every replica applies each write"), 16, no_faults)
             .repeated(),
@@ -59,7 +60,8 @@ const ANTI_ENTROPY: StepDefinition = StepDefinition {
     api: &["set_timer", "send", "pick", "peers"],
     faults: ALL_FAULTS,
     checks: &[],
-    properties: &[],
+    // A missing certificate violates both, and the first one is reported.
+    properties: &[CERTIFICATES, REPLICAS],
     rules: &[],
     local_properties: &[],
     tests: &[
@@ -155,6 +157,11 @@ fn overwrite(schedule: &mut Schedule) {
     schedule.add(format!("20 Y {a} S2"));
     schedule.add(format!("90 X {b} S1"));
     schedule.add(format!("160 Y {c} G"));
+    if schedule.cycle(&[false, true]) {
+        // A write with a low clock wins another key, which must not turn the node's clock back.
+        schedule.add(format!("0 hold next {c}-{b} 100; 0 Z {c} S4 y"));
+        schedule.add(format!("170 X {b} S5; 230 Y {b} G"));
+    }
 }
 
 fn clock_ahead(schedule: &mut Schedule) {
@@ -183,11 +190,13 @@ fn deletes(schedule: &mut Schedule) {
 /// Both sides write the same key with equal clocks, and one side also writes another key.
 fn partition(schedule: &mut Schedule) {
     let [a, b, c, d, e] = schedule.cluster();
-    schedule.add(format!("0 cut {a}{b}-{c}{d}{e}; 180 heal"));
-    schedule.add(format!("10 X {a} S1"));
-    schedule.add(format!("10 Y {c} S2"));
+    // In some runs, the first round finds every replica empty.
+    let start = schedule.cycle(&[0, 0, 300]);
+    schedule.add(format!("{start} cut {a}{b}-{c}{d}{e}; {} heal", start + 180));
+    schedule.add(format!("{} X {a} S1", start + 10));
+    schedule.add(format!("{} Y {c} S2", start + 10));
     if schedule.cycle(&[false, true]) {
-        schedule.add(format!("80 X {b} S3 y"));
+        schedule.add(format!("{} X {b} S3 y", start + 80));
     }
 }
 

@@ -95,7 +95,7 @@ const TOKEN_LOSS: StepDefinition = StepDefinition {
         Test::new("outage", phrase!("The resent token is lost too"), 4, outage).with_variations(2),
         Test::new("token-copied", phrase!("The token is duplicated"), 12, token_copied)
             .with_variations(4),
-        Test::new("token-late", phrase!("An old token arrives late"), 8, token_late)
+        Test::new("token-late", phrase!("An old token arrives late"), 12, token_late)
             .with_variations(4),
         Test::new("pause", phrase!("A node pauses"), 8, pause).with_variations(4),
         Test::new("random", phrase!("Random faults"), 12, random_faults).repeated(),
@@ -251,11 +251,17 @@ fn token_copied(schedule: &mut Schedule) {
     send_requests(schedule, 100, &nodes);
 }
 
-/// The sender times out and resends the token, so the original arrives several rotations later.
+/// The sender times out and resends the token. The original arrives several rotations later, or
+/// right after the copy.
 fn token_late(schedule: &mut Schedule) {
     let nodes: [_; 4] = schedule.cluster();
-    schedule.add(format!("0 hold next {} token 400", link_from(nodes[0])));
-    send_requests(schedule, 450, &nodes);
+    let delay = schedule.cycle(&[400, 215]);
+    schedule.add(format!("0 hold next {} token {delay}", link_from(nodes[0])));
+    send_requests(schedule, delay + 50, &nodes);
+    if delay < 400 {
+        // The copy assigns sequence numbers, which makes the original's `seq` stale.
+        send_requests(schedule, 100, &nodes);
+    }
 }
 
 /// The other nodes time out although the token is not lost, and resend tokens with an old `seq`.

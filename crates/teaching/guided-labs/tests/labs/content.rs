@@ -94,4 +94,6 @@ fn property_leads_to_the_step_that_introduces_it() {
     assert_eq!(reading("SingleVote"), Some((2, Some("raft/election"))));
     assert_eq!(reading("Linearizability"), Some((6, Some("raft/deposed-read"))));
     assert_eq!(reading("NoErrors"), None);
+    let step = |id| crate::step("gossip/3").reading(id).map(|it| it.step.number());
+    assert_eq!(["LastWriterWins", "DeathCertificates"].map(step), [Some(1), Some(2)]);
 }

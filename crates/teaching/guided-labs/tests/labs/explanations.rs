@@ -69,3 +69,16 @@ fn timeout_may_be_drawn_by_the_solution() {
     let code = patched_solution(step("raft/1"), &[("300, 600", "300 + random(300)")]);
     assert_eq!(first_failure(step("raft/1"), "lockstep", &code), None);
 }
+
+#[test]
+fn stalled_ring_is_traced_to_its_token() {
+    let step = step("token-ring/3");
+    for (handler, addition, expected) in [
+        ("fn on_token(token) {", r#"cancel_timer("resend");"#, "no longer has a timer"),
+        ("fn on_timer(name) {", r#"if true { return set_timer("resend", 200); }"#, "stuck at"),
+    ] {
+        let code = patched_solution(step, &[(handler, &format!("{handler} {addition}"))]);
+        let failure = first_failure(step, "outage", &code).expect(addition);
+        assert!(failure.message.get(English).contains(expected), "{:?}", failure.message);
+    }
+}

@@ -38,6 +38,22 @@ pub(crate) const MISTAKES: &[Mistake] = &[
         ],
     },
     Mistake {
+        description: "the clock follows the last winning entry",
+        caught_by: "gossip/1 overwrite LastWriterWins",
+        patch: &[
+            ("this.clock = max(this.clock, entry.stamp.clock);", ""),
+            ("[key] = entry;", "[key] = entry; this.clock = entry.stamp.clock;"),
+        ],
+    },
+    Mistake {
+        description: "an empty replica stops its timer",
+        caught_by: "gossip/2 partition Convergence",
+        patch: &[(
+            "fn on_timer(name) {",
+            "fn on_timer(name) { if this.entries.is_empty() { return; }",
+        )],
+    },
+    Mistake {
         description: "only the origin spreads a write",
         caught_by: "gossip/2 origin-crashes Convergence",
         patch: &[(
@@ -71,7 +87,7 @@ pub(crate) const MISTAKES: &[Mistake] = &[
     },
     Mistake {
         description: "a delete removes the entry",
-        caught_by: "gossip/2 missed-delete LastWriterWins",
+        caught_by: "gossip/2 missed-delete DeathCertificates",
         patch: &[(
             "this.entries[key] = entry;",
             r#"this.entries[key] = entry;

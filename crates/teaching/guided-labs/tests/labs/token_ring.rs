@@ -112,6 +112,20 @@ pub(crate) const MISTAKES: &[Mistake] = &[
         patch: &[("token.token_seq <= this", "token.token_seq + 1 == this")],
     },
     Mistake {
+        description: "the token is saved before its token_seq is incremented",
+        caught_by: "token-ring/3 token-late Delivery",
+        patch: &[
+            ("token.token_seq += 1;", ""),
+            (
+                "this.forwarded = token;\n    this.send_token();",
+                r#"this.forwarded = token;
+                   token.token_seq += 1;
+                   send((me() + 1) % node_count(), token);
+                   set_timer("resend", 200);"#,
+            ),
+        ],
+    },
+    Mistake {
         description: "the token is resent only once",
         caught_by: "token-ring/3 outage Delivery",
         patch: &[(
@@ -183,7 +197,10 @@ fn other_designs_pass() {
     ];
     let slow_timer = [(r#""resend", 200"#, r#""resend", 1000"#)];
     let fast_timer = [(r#""resend", 200"#, r#""resend", 30"#)];
+    let first_token_to_itself = [("this.on_token(#{", "send(0, #{")];
     assert_variations_pass(&[
+        ("token-ring/1", &first_token_to_itself),
+        ("token-ring/3", &first_token_to_itself),
         ("token-ring/3", &holds_the_token),
         ("token-ring/3", &slow_timer),
         ("token-ring/3", &fast_timer),

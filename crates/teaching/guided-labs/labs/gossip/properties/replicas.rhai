@@ -34,14 +34,6 @@ fn invariant_last_writer_wins(nodes, event) {
     let earlier = nodes[i].delivered;
     earlier.pop();
     if write in earlier {
-        let current = latest(earlier, write.key);
-        if current.op == "delete" && current != write {
-            return #{
-                en: `Node ${name(i)} resurrected ${describe(write)} after ${describe(current)}. Keep the delete as a death certificate, so that older writes lose to it.`,
-                zh: `${name(i)} 交付 ${describe(current)} 之后，又交付了更旧的 ${describe(write)}。请把删除保留为死亡证明，使较旧的写入无法胜出。`,
-                node: i,
-            };
-        }
         return #{
             en: `Node ${name(i)} delivered ${describe(write)} twice. A write wins only if its stamp is strictly higher than the key's current stamp.`,
             zh: `${name(i)} 把 ${describe(write)} 交付了两次。只有时间戳严格大于该键当前的时间戳，写入才能胜出。`,

@@ -42,11 +42,32 @@ fn invariant_circulation(nodes, event) {
             };
         }
     }
+    if event.type == "arrive" { this.requests = (this.requests ?? []) + [event.request]; }
+    // Every fault in the tests is shorter than this.
+    if this.sender != () && event.time > this.forwarded_at + 4500 && (token == () || this.holder != i) {
+        let stuck = this.holder ?? this.sender;
+        for request in this.requests ?? [] {
+            if nodes.all(|node| request in node.delivered) { continue; }
+            return #{
+                en: `Request ${request.id} is waiting, but the token has been stuck at ${name(stuck)} since ${this.forwarded_at} ms.`,
+                zh: `请求 ${request.id} 仍在等待，而令牌从 ${this.forwarded_at} 毫秒起就一直停在 ${name(stuck)}。`,
+                node: stuck,
+            };
+        }
+    }
+    if token == () && STEP > 2 && this.sender == i && this.holder == () && !has_timer {
+        return #{
+            en: `The token that ${who} forwarded at ${this.forwarded_at} ms has not reached its successor, but ${who} no longer has a timer running to resend it. Keep the timer until a newer token arrives.`,
+            zh: `${who} 在 ${this.forwarded_at} 毫秒时转发的令牌还没有到达后继节点，它却已经没有用于重发的定时器。收到更新的令牌之前，请让定时器保持运行。`,
+            node: i,
+        };
+    }
     if token == () { return; }
     let is_repeated = is_same_token(token, this[who].token);
     if this.sender == () || this.holder == i && !(event.type == "timer" && is_repeated && STEP > 2) {
         this.sender = i;
         this.holder = ();
+        this.forwarded_at = event.time;
         this[who].token = token;
     } else if event.type == "timer" && !is_repeated {
         return #{
@@ -55,7 +76,8 @@ fn invariant_circulation(nodes, event) {
             node: i,
         };
     }
-    if STEP > 2 && this.sender == i && !has_timer {
+    // A message to the node itself cannot be lost.
+    if STEP > 2 && this.sender == i && !has_timer && event.messages_sent.all(|sent| sent.to != [i] || sent.msg != token) {
         return #{
             en: `Node ${who} sent the token, but no timer is running to resend it if it is lost. A timer fires only once.`,
             zh: `${who} 发出了令牌，却没有定时器在运行，令牌一旦丢失就无法重发。定时器只触发一次。`,

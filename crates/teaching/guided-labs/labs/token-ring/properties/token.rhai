@@ -11,7 +11,8 @@ fn invariant_token_ring(nodes, event) {
         if sent.msg.type == "Token" {
             is_forwarded = true;
             let successor = (i + 1) % node_count();
-            if sent.to != [successor] {
+            // Node 0 may handle the new token by sending it to itself.
+            if sent.to != [successor] && !(event.type == "start" && i == 0 && sent.to == [0]) {
                 return #{
                     en: `Node ${name(i)} must send the token only to its successor, ${name(successor)}.`,
                     zh: `${name(i)} 只能把令牌发给它的后继节点 ${name(successor)}。`,
