@@ -307,7 +307,11 @@ impl Step {
         messages.extend(names.messages());
         // A timer's random delays depend on its position, so an alias takes the original's place.
         let mut timers: Vec<_> = self.lab.timers.iter().map(|name| names.timer(name)).collect();
-        timers.extend(self.lab.timers.iter().filter(|name| names.timer(name) != **name));
+        for name in self.lab.timers {
+            if !timers.contains(name) {
+                timers.push(name);
+            }
+        }
         let StepDefinition { checks, faults, .. } = self.definition();
         format!(
             "const PROTOCOL = #{{\n    \
