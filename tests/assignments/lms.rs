@@ -1,8 +1,9 @@
 //! Tests that an export changes only what the gradebook has decided, and reports each change.
 
-use quorate_assignment::{CsvFormat, Decision, Gradebook, Table};
+use quorate_assignment::{CsvFormat, Decision, FileContent, Gradebook, LinkReport, Table};
+use quorate_core::Language::English;
 
-use super::common::{grade_files, grade_with_scores, grades, publish};
+use super::common::{CATALOG, grade_files, grade_with_scores, grades, publish};
 use super::review::{link, quiz};
 
 const CANVAS: &str = "Student,ID,SIS User ID,Homework (12)\nPoints Possible,,,100.00";
@@ -104,4 +105,66 @@ fn identifying_columns_come_only_from_the_lms() {
             assert!(export.contains(expected) && !export.contains(",3,s9,,,0"), "{export}");
         }
     }
+}
+
+#[test]
+fn locked_grade_is_withheld_and_exported_only_with_a_warning() {
+    for (header, yes, no) in [
+        ("Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed", "Yes", "No"),
+        ("ID,Name,Status,Bewertung,Bestwertung,Bewertung kann geändert werden", "Ja", "Nein"),
+        ("识别码,全名,状态,成绩,最高成绩,可否更改", "是", "否"),
+    ] {
+        let roster = format!(
+            "{header}\nParticipant 1,Ada,Submitted,,3.00,{no}\n\
+             Participant 2,Bo,No submission,,3.00,{no}\nParticipant 3,Cy,No submission,,3.00,{yes}"
+        );
+        for mut book in grade_twice(&roster) {
+            assert_eq!(grades(&book), ["", "", "0"], "{header}");
+            book.decide(0, Decision::Ruling, "accept");
+            // Giving 0 to all absent students must not undo a correction in Moodle.
+            book.decide(1, Decision::Ruling, "accept");
+            assert_eq!(grades(&book), ["3", "", "0"], "{header}");
+            let preview = book.export_preview(CsvFormat::Moodle);
+            assert_eq!([preview.new, preview.changed, preview.withheld], [1; 3]);
+            assert!(book.export_warnings().concat().contains("overridden in Moodle: Ada"));
+        }
+    }
+}
+
+#[test]
+fn note_beside_a_moodle_upload_is_not_another_attempt() {
+    let [ada, bo] = [link("s1", "Ada", 1), link("s2", "Bo", 0)];
+    let upload = "Ada_1_assignsubmission_file/a.txt";
+    for (text, path, expected) in [
+        ("See the attached file.", upload, "3"),
+        (&ada[..ada.len() - 9], upload, ""),
+        ("See the attached file.", "emailed.txt", ""),
+    ] {
+        let roster = format!(
+            "{WORKSHEET},Online text\nParticipant 1,Ada,s1,Submitted,,3,,{text}\n\
+             Participant 2,Bo,s2,Submitted,,3,,{bo}"
+        );
+        let book = grade_files(&publish(&quiz()), &[("r.csv", &roster), (path, &ada)]);
+        assert_eq!(grades(&book), [expected, "1"], "{text} {path}");
+    }
+}
+
+#[test]
+fn exercise_link_is_read_when_moodle_has_joined_its_lines() {
+    quorate_catalog::install();
+    let link = "https://example.org/#/lab?s=1.raft.n5.c1.x1.w0~100.fire.B.election\
+                ~350.cut.B-ACDE~0.exercise.two-leaders~0.by.endre~900.end";
+    for next_line in ["I cut B off.", ".Thanks", "2 actions", "谢谢"] {
+        let table = FileContent::Text(format!("Name,Online text\nAda,Ada{link}{next_line}"));
+        let report = LinkReport::new(&table, None, &CATALOG, English).finish();
+        assert!(report.results()[0].solved_at.is_some(), "{}", report.results()[0].reason);
+    }
+}
+
+#[test]
+fn ids_that_were_saved_as_decimals_are_exported_as_integers() {
+    let roster = format!("{CANVAS}\nAda,51.0,1001.0,\nBo,52.0,v2.0,");
+    let files = [("r.csv", &*roster), ("a.txt", &link("1001", "Ada", 1))];
+    let export = grade_files(&publish(&quiz()), &files).to_csv(CsvFormat::Canvas);
+    assert!(export.contains("Ada,51,1001,,,3") && export.contains("Bo,52,v2.0,"), "{export}");
 }

@@ -32,8 +32,7 @@ pub(super) fn choose(
             (Some(one), Some(other)) => {
                 (&one.answers, &one.revision) != (&other.answers, &other.revision)
             }
-            // A file without any link, such as a screenshot, is not an attempt.
-            (Some(_), None) => !(other.link.is_empty() && other.source.is_upload),
+            (Some(_), None) => !accompanies(other, chosen),
             (None, _) => false,
         };
         let created = |entry: &Entry| entry.submission()?.created;
@@ -42,6 +41,16 @@ pub(super) fn choose(
         differs && (is_disputed || compare(chosen, other) != Some(Ordering::Greater))
     };
     Some(ChosenAttempt { entry, rival: attempts().copied().find(|it| is_rival(&entries[*it])) })
+}
+
+/// True if an entry without any link is not an attempt: a file such as a screenshot, or the
+/// worksheet's text for the same Moodle submission as an upload.
+fn accompanies(entry: &Entry, attempt: &Entry) -> bool {
+    let participant = entry.source.sender.account("moodle");
+    let is_note = attempt.source.is_upload
+        && participant.is_some()
+        && participant == attempt.source.sender.account("moodle");
+    entry.link.is_empty() && (entry.source.is_upload || is_note)
 }
 
 fn in_same_table(left: &Entry, right: &Entry) -> bool {

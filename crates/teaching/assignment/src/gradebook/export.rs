@@ -27,8 +27,8 @@ pub enum CsvFormat {
     /// All rows, with their input columns, scores, notes and answers. This format can be
     /// reimported.
     Full,
-    /// One row per student, with the input columns, the grade and feedback. Moodle lets the teacher
-    /// map these columns during the import.
+    /// One row per student, with the input columns, the grade and feedback. A grading worksheet
+    /// among the inputs is filled in, so that the teacher can upload the result.
     Moodle,
     /// One row per student, in the layout of a Canvas gradebook. Other input columns are omitted,
     /// because Canvas would treat each of them as an assignment.

@@ -50,9 +50,11 @@ impl Identity {
     }
 }
 
-/// Removes the marks that make a spreadsheet treat an ID as text, as in `="007"` and `'007`.
-/// [`normalize_id`] must keep them, because it selects the variants.
+/// Removes the marks that make a spreadsheet treat an ID as text, as in `="007"` and `'007`, and
+/// the decimal place in `1001.0`. [`normalize_id`] must keep the marks, because it selects the
+/// variants.
 pub(super) fn unquote(id: &str) -> &str {
+    let id = id.strip_suffix(".0").filter(|digits| is_number(digits)).unwrap_or(id);
     let id = id.strip_prefix('\'').unwrap_or(id);
     id.strip_prefix("=\"").and_then(|it| it.strip_suffix('"')).unwrap_or(id)
 }

@@ -15,6 +15,8 @@ use crate::table::{fold_title, name_columns};
 
 /// The beginnings of the statuses that Moodle gives to a student who has submitted nothing.
 const NO_SUBMISSION_STATUSES: [&str; 4] = ["no submission", "keine abgabe", "未提交", "没有作业"];
+/// The titles of the worksheet column that says whether Moodle has locked a grade.
+const CHANGEABLE_TITLES: &str = "gradecanbechanged bewertungkanngeändertwerden";
 
 /// One student's entry for this assignment in the LMS. Any text may be empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -27,6 +29,9 @@ pub(super) struct LmsEntry {
     pub(super) maximum: String,
     /// True if a Moodle worksheet does not confirm that the student submitted nothing.
     pub(super) may_have_submitted: bool,
+    /// True if Moodle's gradebook has a locked or overridden grade, which `grade` may not show.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(super) is_locked: bool,
     /// True if the entry is from a roster, which takes precedence over an earlier export.
     #[serde(skip)]
     pub(super) is_current: bool,
@@ -61,6 +66,7 @@ impl LmsEntry {
             may_have_submitted: entries
                 .iter()
                 .any(|it| it.may_have_submitted && (it.is_current || !is_current)),
+            is_locked: best().any(|it| it.is_locked),
             is_current,
         }
     }
@@ -82,6 +88,7 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
         return;
     }
     let maximum = find(titles, MAXIMUM_TITLES).or(find(titles, "scale skala"));
+    let changeable = find(titles, CHANGEABLE_TITLES);
     let is_worksheet = is_worksheet(titles, entries, maximum.is_some());
     let (mut grades, comments) = if is_worksheet {
         [GRADE_TITLES, COMMENT_TITLES].map(|names| Vec::from_iter(find(titles, names))).into()
@@ -110,8 +117,25 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
                 None => values(maximums, &grades),
             },
             may_have_submitted: is_worksheet && !denies_submission(cells),
+            is_locked: is_worksheet && is_locked(cells, changeable, maximum),
             is_current: !*is_imported,
         });
+    }
+}
+
+/// Reads "Grade can be changed", given its column and that of the maximum grade.
+fn is_locked(cells: &[String], changeable: Option<usize>, maximum: Option<usize>) -> bool {
+    let is_among = |cell: &String, words: &[&str]| words.contains(&fold_title(cell).as_str());
+    match (changeable, maximum) {
+        // An unknown answer is not a permission.
+        (Some(column), _) => {
+            cells.get(column).is_some_and(|cell| !is_among(cell, &["", "yes", "ja", "true"]))
+        }
+        // In every language, the column follows the maximum and the optional workflow state.
+        (None, Some(column)) => {
+            cells.iter().skip(column + 1).take(2).any(|cell| is_among(cell, &["no", "nein", "否"]))
+        }
+        (None, None) => false,
     }
 }
 

@@ -110,7 +110,9 @@ impl Gradebook {
                 Change { id, name, field, old: old.to_owned(), new }
             };
             preview.compared &= row.lms.column == GradeColumn::Found;
-            match row.lms.grade.as_str() {
+            // A worksheet does not show the grade that overrides its own.
+            let old = if row.lms.is_locked { "?" } else { &row.lms.grade };
+            match old {
                 "" => preview.new += 1,
                 old if is_points(old, grade) => preview.unchanged += 1,
                 old => {
@@ -150,6 +152,18 @@ impl Gradebook {
                 )
                 .render(self.language),
             );
+        }
+        // The decision that made such a grade final may be older than the lock.
+        let locked = self.exportable_rows().filter(|row| row.lms.is_locked);
+        let locked: Vec<_> =
+            locked.filter(|row| row.final_grade().is_some()).map(Row::label).collect();
+        if !locked.is_empty() {
+            warnings.push(tr!(
+                self.language,
+                "These exported grades are locked or overridden in Moodle: {students}. A worksheet \
+                 upload skips them, but grade import replaces an override.",
+                students = locked.join(", ")
+            ));
         }
         if self.exportable_rows().any(|row| row.lms.column == GradeColumn::Unknown) {
             warnings.push(tr!(

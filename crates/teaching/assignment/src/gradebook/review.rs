@@ -82,8 +82,8 @@ impl Gradebook {
         }
     }
 
-    /// Prevents an export from replacing a grade that is not a number, or any grade with the zero
-    /// for a missing submission.
+    /// Prevents an export from replacing a grade that is locked or not a number, or any grade with
+    /// the zero for a missing submission.
     pub(super) fn protect_existing_grades(&mut self) {
         let ignored = self.rows.iter().filter(|row| !row.counts_toward_grade());
         let has_other_attempts: BTreeSet<_> = ignored.map(|row| row.student).collect();
@@ -91,13 +91,21 @@ impl Gradebook {
             let grade = &row.lms.grade;
             let is_missing = !row.is_submission();
             row.is_excused = is_missing && row.lms.is_excuse();
+            let ruling = row.keys.get(Decision::Ruling, &self.decisions);
+            let is_accepted = !is_missing && ruling.is_some_and(|it| !it.is_empty());
             let is_replaceable = if is_missing {
                 row.is_excused || is_points(grade, Points::ZERO)
             } else {
-                let ruling = row.keys.get(Decision::Ruling, &self.decisions);
-                Points::parse(grade).is_some() || ruling.is_some_and(|it| !it.is_empty())
+                Points::parse(grade).is_some() || is_accepted
             };
-            let text = if !grade.is_empty() && !is_replaceable {
+            let text = if row.lms.is_locked && !is_accepted {
+                tr!(
+                    self.language,
+                    "This grade is locked or overridden in Moodle's gradebook. To export a new \
+                     one anyway, accept a submission or override the grade."
+                )
+                .to_owned()
+            } else if !grade.is_empty() && !is_replaceable {
                 tr!(
                     self.language,
                     "The roster already has the grade “{grade}”. To replace it, accept a \

@@ -91,7 +91,20 @@ fn words(cell: &str) -> impl Iterator<Item = &str> {
 
 /// Returns every URL or bare scenario link in a cell.
 pub(crate) fn links_in(cell: &str) -> impl Iterator<Item = &str> {
-    words(cell).filter(|word| is_link(word))
+    words(cell).filter(|word| is_link(word)).map(without_next_line)
+}
+
+/// Removes a word that directly follows a link's `end` statement. Moodle's worksheet joins the
+/// lines of a text without a space.
+fn without_next_line(link: &str) -> &str {
+    if let Some((_, statement)) = link.rsplit_once('~')
+        && let Some((_time, action)) = statement.split_once('.')
+        && let Some(rest) = action.strip_prefix("end")
+        && rest.trim_start_matches(['.', '-']).starts_with(|it: char| it.is_ascii_alphanumeric())
+    {
+        return &link[..link.len() - rest.len()];
+    }
+    link
 }
 
 fn is_link(word: &str) -> bool {
