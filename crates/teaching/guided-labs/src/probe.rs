@@ -8,8 +8,8 @@ use quorate_simulator::{
     Detail, EventKind, MessageId, Packet, Record, Run, Setup, Timestamp, World,
 };
 
-/// Ends a message loop. A reference solution needs fewer than 100 events.
-const EVENTS_MAX: u64 = 2_000;
+/// Ends a message loop.
+const EVENTS_MAX: u64 = 1_000;
 
 pub(crate) struct Probe {
     run: Run,
@@ -24,6 +24,17 @@ pub(crate) struct Message {
     pub(crate) value: ScriptValue,
     /// The number of the event whose handler sent the message.
     pub(crate) event: u64,
+}
+
+impl Message {
+    /// Returns `name` if the message has that field, or else the only field whose value fits.
+    pub(crate) fn field(&self, name: &str, fits: impl Fn(&ScriptValue) -> bool) -> Option<&str> {
+        if let Some(key) = self.value.keys().find(|key| *key == name) {
+            return Some(key);
+        }
+        let mut candidates = self.value.keys().filter(|key| fits(&self.value.field(key)));
+        candidates.next().filter(|_| candidates.next().is_none())
+    }
 }
 
 impl Probe {
@@ -43,19 +54,18 @@ impl Probe {
         self.run_until(milliseconds, |_| false);
     }
 
-    pub(crate) fn run_until(&mut self, milliseconds_max: u64, is_done: fn(&World) -> bool) {
+    pub(crate) fn run_until(&mut self, milliseconds_max: u64, is_done: fn(&Self) -> bool) {
         let end = Timestamp::at(self.world().now() + milliseconds_max * MILLISECOND);
-        while !is_done(self.world())
-            && self.world().events() < EVENTS_MAX
-            && self.run.has_work_before(end)
+        while !is_done(self) && self.world().events() < EVENTS_MAX && self.run.has_work_before(end)
         {
             self.run.step(&mut self.record);
         }
     }
 
-    /// Sends a client's write to a node.
+    /// Sends a client's write to a node. Its value differs from any early ballot, term or index.
     pub(crate) fn request(&mut self, node: NodeId) {
-        if let Ok(action) = parse_action(&format!("X {node} S1"), self.world().setup()) {
+        let client = NodeId::client(node.index() as u16);
+        if let Ok(action) = parse_action(&format!("{client} {node} S77"), self.world().setup()) {
             self.run.apply_action(action, &mut self.record);
         }
     }

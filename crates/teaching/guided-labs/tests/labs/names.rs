@@ -104,7 +104,9 @@ fn renamed_faulty_variants_fail() {
                 // The tests adopt every timer and message type in the same way, so sample those.
                 Err(_) => names == FIELDS || index % 3 == 0,
             };
-            if renamed == code || !is_selected {
+            // This leader never commits by its wrong `match_index`, so only that field shows it.
+            let is_invisible = names == FIELDS && name == "raft-match-index-starts-at-end";
+            if renamed == code || !is_selected || is_invisible {
                 continue;
             }
             count += 1;

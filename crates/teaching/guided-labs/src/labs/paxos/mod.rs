@@ -6,12 +6,11 @@
 //! it receives a reply.
 
 mod ballots;
+mod names;
 
 use quorate_core::{NodeId, phrase};
 
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
-use crate::names::{Name, Names};
-use crate::probe::Probe;
 use crate::schedule::Schedule;
 use crate::test::Test;
 
@@ -35,7 +34,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "majority",
     messages: &["Prepare", "Promise", "Accept", "Accepted", "Decided"],
     timers: &[],
-    find_names: Some(find_names),
+    find_names: Some(names::find),
     deadline: 8000,
     // In the earlier steps, all clients must propose the same value.
     first_nemesis_step: 3,
@@ -202,32 +201,6 @@ const RETRIES: StepDefinition = StepDefinition {
             .with_properties(RETRY_RULES),
     ],
 };
-
-/// Identifies the message types by their order in one ballot.
-fn find_names(probe: &mut Probe, step: usize) -> Names {
-    probe.request(NodeId::new(0));
-    probe.run_for(1000);
-    let mut used = Vec::new();
-    for message in probe.messages() {
-        if !used.contains(&message.name) {
-            used.push(message.name);
-        }
-    }
-    let mut names = Names::default();
-    // Step 1 ends with `Accept`.
-    let expected = if step == 1 { &LAB.messages[..3] } else { LAB.messages };
-    for (name, alias) in expected.iter().zip(&used) {
-        if used.iter().any(|it| it == name) || LAB.messages.contains(&alias.as_str()) {
-            continue;
-        }
-        match *name {
-            "Prepare" | "Decided" => names.alias(Name::Message(name), alias),
-            // These define when a value is chosen, which must not depend on a guess.
-            _ => names.require(Name::Message(name)),
-        }
-    }
-    names
-}
 
 fn one_request(schedule: &mut Schedule) {
     let [a, _, _] = schedule.cluster();

@@ -15,7 +15,7 @@ type Exchange<'a> = [Option<&'a Message>; 2];
 pub(super) fn find(probe: &mut Probe, step: usize) -> Names {
     let mut names = Names::default();
     let initial_timers = probe.running_timers();
-    probe.run_until(LAB.deadline, |world| world.leader().is_some());
+    probe.run_until(LAB.deadline, |probe| probe.world().leader().is_some());
     // Code that sends nothing fails anyway, with better advice.
     if !initial_timers.contains(&ELECTION) && !probe.messages().is_empty() {
         match initial_timers[..] {
@@ -73,29 +73,15 @@ pub(super) fn find(probe: &mut Probe, step: usize) -> Names {
 
 fn find_fields(names: &mut Names, [request, vote]: Exchange<'_>, [append, reply]: Exchange<'_>) {
     for (name, message) in [("success", reply), ("granted", vote)] {
-        if let Some(alias) = message.and_then(|it| field(it, name, ScriptValue::is_true)) {
+        if let Some(alias) = message.and_then(|it| it.field(name, ScriptValue::is_true)) {
             names.alias(Name::Field(name), alias);
         }
     }
     let Some(vote) = vote else { return };
-    let term = field(vote, "term", |value| value.as_int().is_some()).unwrap_or("term");
+    let term = vote.field("term", |value| value.as_int().is_some()).unwrap_or("term");
     if [request, append].iter().flatten().all(|it| it.value.keys().any(|key| key == term)) {
         names.alias(Name::Field("term"), term);
     } else {
         names.require(Name::Field("term"));
     }
-}
-
-/// Returns `name` if the message has that field, or else the only field whose value fits.
-fn field<'a>(
-    message: &'a Message,
-    name: &'a str,
-    fits: fn(&ScriptValue) -> bool,
-) -> Option<&'a str> {
-    let value = &message.value;
-    if value.keys().any(|key| key == name) {
-        return Some(name);
-    }
-    let mut candidates = value.keys().filter(|key| fits(&value.field(key)));
-    candidates.next().filter(|_| candidates.next().is_none())
 }
