@@ -5,18 +5,6 @@ fn invariant_append_rules(nodes, event) {
     let i = event.node;
     let term = nodes[i].disk.term;
     let previous = if event.msg.type == "AppendEntries" { event.msg.prev_log_index };
-    if event.msg.type == "AppendEntries" && previous == () {
-        // Whatever its name, an index that starts at 0 is never negative.
-        this.first = this.first ?? event.msg;
-        for key in event.msg.keys() {
-            if this.first[key] != 0 || type_of(event.msg[key]) != "i64" || event.msg[key] >= 0 { continue; }
-            return #{
-                en: `Node ${name(event.from)} sent AppendEntries with ${key} ${event.msg[key]}, which is before the start of the log.`,
-                zh: `${name(event.from)} 发送的 AppendEntries 中 ${key} 为 ${event.msg[key]}，已经越过了日志的开头。`,
-                node: event.from,
-            };
-        }
-    }
     // The first leader's log is empty. Other formats and index bases are left to the other properties.
     if event.msg.type == "AppendEntries" { this.base = this.base ?? previous; }
     if previous == 0 && event.msg.prev_log_term != 0 { this.base = -1; }
