@@ -89,6 +89,7 @@ fn starter_code_fails_without_a_runtime_error() {
         let (_, failure) = run.finish().first_failure().unwrap_or_else(|| panic!("{step} passes"));
         println!("{step}: {}", failure.message.get(Language::English));
         assert_ne!(failure.property, "NoErrors", "{step}");
+        assert_ne!(failure.property, "LabNames", "{step}");
     }
 }
 

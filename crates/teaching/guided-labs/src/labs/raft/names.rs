@@ -33,7 +33,10 @@ pub(super) fn find(probe: &mut Probe, step: usize) -> Names {
     probe.run_for(700);
 
     let messages = probe.messages();
-    let by_leader = || messages.iter().filter(|it| it.id.from == leader && it.event >= victory);
+    // A leader that sends no heartbeats soon takes part in another election.
+    let (early, late) = messages.split_at(messages.partition_point(|it| it.event < victory));
+    let is_new_type = |message: &Message| early.iter().all(|it| it.name != message.name);
+    let by_leader = || late.iter().filter(|it| it.id.from == leader && is_new_type(it));
     let timers: Vec<_> = by_leader().filter_map(|it| probe.fired_in(it.event)).collect();
     if let Some(timer) = timers.last().filter(|_| !timers.contains(&HEARTBEAT)) {
         names.alias(Name::Timer(HEARTBEAT), timer);
