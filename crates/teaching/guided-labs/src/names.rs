@@ -89,7 +89,7 @@ impl Names {
             for owner in OWNERS {
                 source = source
                     .replace(&format!("{owner}.{name}"), &format!("{owner}[{alias}]"))
-                    .replace(&format!("{owner}?.{name}"), &format!("{owner}?[{alias}]"));
+                    .replace(&format!("{owner}?.{name}"), &format!("{owner}?.get({alias})"));
             }
         }
         source

@@ -72,6 +72,7 @@ fn name_that_the_tests_cannot_replace_is_a_convention() {
     for (name, patch, expected) in [
         ("raft/3", &[(r#""election""#, r#""timeout""#), second_timer][..], "election"),
         ("raft/1", &[(r#""election""#, r#""`${x}\"""#)], "election"),
+        ("raft/1", &[(r#"set_timer("election", 300, 600);"#, "")], "election"),
         ("raft/4", &shared_type, "AppendEntriesReply"),
         ("paxos/5", &[("\"Pr", "\"pr"), ("\"Accept", "\"accept")], "Promise"),
         ("paxos/2", &[("\"Accepted", "\"Ack")], "Accepted"),
@@ -81,6 +82,15 @@ fn name_that_the_tests_cannot_replace_is_a_convention() {
         let is_named = error.contains(&format!("{expected:?}"));
         assert!(error.contains("Lab convention") && is_named, "{name}: {error}");
     }
+}
+
+#[test]
+fn renamed_field_is_read_safely_if_a_node_does_not_reply() {
+    let step = step("raft/4");
+    let reply = r#"send(from, #{ type: "RequestVoteReply""#;
+    let code = patched_solution(step, &[(reply, &format!("if !granted {{ return; }} {reply}"))]);
+    let failure = failure(step, "2/timers", &rename(&code, "granted")).expect("a silent denial");
+    assert!(failure.message.get(English).contains("did not reply"), "{:?}", failure.message);
 }
 
 /// Set `VARIANTS` to a comma-separated list such as `paxos,figure-8 timers` to choose the cases.

@@ -6,11 +6,11 @@ fn invariant_election_start(nodes, event) {
     let before = this[name(i)];
     this[name(i)] = term;
     if event.type == "start" {
-        this.timeout = event.timers_changed.election?[0];
+        this.timeout = event.timers_changed.election?.get(0);
         if this.timeout == () {
             return #{
-                en: `Node ${name(i)} did not set a timer named "election" in on_start.`,
-                zh: `${name(i)} 没有在 on_start 中设置名为 "election" 的定时器。`,
+                en: `Lab convention: Node ${name(i)} did not set a timer named "election" in on_start.`,
+                zh: `实验约定：${name(i)} 没有在 on_start 中设置名为 "election" 的定时器。`,
                 node: i,
             };
         }

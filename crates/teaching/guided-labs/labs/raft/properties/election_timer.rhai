@@ -20,7 +20,7 @@ fn invariant_timer_rules(nodes, event) {
         this.has_heartbeats = this.has_heartbeats == true || !event.messages_sent.is_empty() && !is_same;
         if STEP < 3 || !this.has_heartbeats || this[who].timers.heartbeat != () { return; }
         let timers = this[who].timers;
-        if timers.remove("election")?[1] < 300 || timers.values().some(|timer| timer != ()) { return; }
+        if timers.remove("election")?.get(1) < 300 || timers.values().some(|timer| timer != ()) { return; }
         return #{
             en: `Node ${who} is the leader, but its heartbeat timer is not running.`,
             zh: `${who} 是 Leader，但它的心跳定时器没有运行。`,

@@ -3,7 +3,7 @@
 fn invariant_random_restarts(nodes, event) {
     // The test itself fires the earlier timers. A short timer is a periodic tick, not a timeout.
     if event.type != "timer" || event.name != "election" || event.time < 100 { return; }
-    if event.messages_sent.is_empty() || (event.timers_changed.election?[0] ?? 0) < 150 { return; }
+    if event.messages_sent.is_empty() || (event.timers_changed.election?.get(0) ?? 0) < 150 { return; }
     this.count = if this.time == event.time { this.count + 1 } else { 1 };
     this.time = event.time;
     if this.count == 5 {
