@@ -3,7 +3,7 @@
 use crate::mistakes::{Mistake, assert_caught};
 use crate::solutions::assert_variations_pass;
 
-const MISTAKES: &[Mistake] = &[
+pub(crate) const MISTAKES: &[Mistake] = &[
     Mistake {
         description: "stamps are not compared",
         caught_by: "gossip/1 late-write LastWriterWins",
@@ -36,6 +36,22 @@ const MISTAKES: &[Mistake] = &[
             ("this.clock = max(this.clock, entry.stamp.clock);", ""),
             ("    broadcast(", "this.clock += 1; broadcast("),
         ],
+    },
+    Mistake {
+        description: "the clock follows the last winning entry",
+        caught_by: "gossip/1 overwrite LastWriterWins",
+        patch: &[
+            ("this.clock = max(this.clock, entry.stamp.clock);", ""),
+            ("[key] = entry;", "[key] = entry; this.clock = entry.stamp.clock;"),
+        ],
+    },
+    Mistake {
+        description: "an empty replica stops its timer",
+        caught_by: "gossip/2 partition Convergence",
+        patch: &[(
+            "fn on_timer(name) {",
+            "fn on_timer(name) { if this.entries.is_empty() { return; }",
+        )],
     },
     Mistake {
         description: "only the origin spreads a write",
@@ -71,7 +87,7 @@ const MISTAKES: &[Mistake] = &[
     },
     Mistake {
         description: "a delete removes the entry",
-        caught_by: "gossip/2 missed-delete LastWriterWins",
+        caught_by: "gossip/2 missed-delete DeathCertificates",
         patch: &[(
             "this.entries[key] = entry;",
             r#"this.entries[key] = entry;

@@ -6,6 +6,7 @@
 //! it receives a reply.
 
 mod ballots;
+mod names;
 
 use quorate_core::{NodeId, phrase};
 
@@ -33,6 +34,7 @@ pub(super) const LAB: Lab = Lab {
     quorum: "majority",
     messages: &["Prepare", "Promise", "Accept", "Accepted", "Decided"],
     timers: &[],
+    find_names: Some(names::find),
     deadline: 8000,
     // In the earlier steps, all clients must propose the same value.
     first_nemesis_step: 3,
