@@ -7,9 +7,10 @@ use std::cell::RefCell;
 
 use gloo::events::EventListener;
 use gloo::utils::window;
-use quorate_catalog::CatalogExample;
+use quorate_catalog::{BuiltinExercise, CatalogExample};
 use quorate_core::text;
 use quorate_diagram::ClockKind;
+use quorate_lesson::Submission;
 use quorate_player::{Mode, Player};
 use quorate_scenario::{
     LinkUse, NoLink, READABLE_LINK_CHARACTERS_MAX, Scenario, address_of_link, link, script,
@@ -262,8 +263,16 @@ pub(crate) fn route_to_lesson_with(
     let Some((protocol, example_id)) = source.example() else {
         return route_to_custom_lesson(session, edit);
     };
+    let is_quiz = protocol == BuiltinExercise::GROUP;
+    if is_quiz {
+        // Only a link can hold the answers.
+        let annotations = edit(session.player(Player::scenario)).annotations;
+        if Submission::read(&annotations) != Submission::default() {
+            return route_to_custom_lesson(session, edit);
+        }
+    }
     let (protocol, example_id) = (protocol.to_owned(), example_id.to_owned());
-    if session.player(Player::follows_scenario) {
+    if is_quiz || session.player(Player::follows_scenario) {
         return Some(Route::Simulator(match session.player(Player::progress) {
             (0, _) => Source::Example(protocol, example_id),
             (step_number, _) => Source::Step(protocol, example_id, step_number),

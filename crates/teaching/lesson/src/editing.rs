@@ -19,7 +19,9 @@ impl Lesson {
         let mut earliest = Timestamp::default();
         for step in &mut content.steps {
             // The steps keep their conditions. Distinct times group and order their statements.
-            step.at = earliest.max(Timestamp::at(reached.next().map_or(0, |it| it.tick)));
+            // A quiz's step may already have a time between two simultaneous events.
+            let tick = reached.next().map_or(0, |it| it.tick);
+            step.at = earliest.max(step.at).max(Timestamp::at(tick));
             earliest = Timestamp { index: step.at.index + 1, ..step.at };
             // A condition pauses after its event, but a time pauses before it.
             if step.stops_before {

@@ -1,7 +1,9 @@
 //! The commands that buttons, keys and host pages send.
 
+use std::rc::Rc;
+
 use quorate_core::{NodeId, Tick};
-use quorate_lesson::RunSide;
+use quorate_lesson::{Lesson, RunSide};
 use quorate_scenario::Annotation;
 use quorate_simulator::{Action, ViolationSite};
 
@@ -68,6 +70,8 @@ pub enum Command {
     LeaveLesson,
     /// Restores the step and the run at which the user left the lesson.
     ReturnToLesson,
+    /// Replaces the lesson with a translation that has the same steps, and keeps the position.
+    TranslateLesson(Rc<Lesson>),
 
     /// Sets the tick at which an exercise's goal is reached, where playback then pauses.
     SetGoal(Option<Tick>),
@@ -158,6 +162,7 @@ impl Player {
             Command::Answer(answer) => self.answer(answer),
             Command::LeaveLesson => self.leave_lesson(),
             Command::ReturnToLesson => self.return_to_lesson(),
+            Command::TranslateLesson(lesson) => self.translate_lesson(lesson),
 
             Command::SetGoal(tick) => {
                 if let ModeState::Exercise { goal, .. } = &mut self.mode {

@@ -1,14 +1,14 @@
 //! The simulator's part of the header: the protocol, the cluster size, Setup and the run's title.
 
 use quorate_core::{Bug, tr};
-use quorate_player::Mode;
+use quorate_player::{Mode, Player};
 use yew::{ContextProvider, Html, component, html};
 
 use super::protocol_menu::{ProtocolMenu, protocol_name};
 use super::stepper::node_stepper;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::lesson::{current_example, example_name, week_link};
+use crate::simulator::lesson::{example_name, week_link};
 use crate::simulator::panels::SETUP_BUTTON_ID;
 use crate::state::{AppAction, Panel, SetupTab};
 use crate::widgets::{HEADER_TITLE, Icon, Portal, icon};
@@ -21,6 +21,8 @@ pub(crate) fn RunControls() -> Html {
     let is_lesson = sim.mode() == Mode::Lesson;
     let active_side = sim.sides().find(|sim| sim.is_active()).unwrap_or(&sim).clone();
     let name = example_name(&sim).filter(|_| sim.mode() != Mode::Exercise);
+    // The URL of a quiz that has answers is a link, without the name.
+    let name = name.or_else(|| sim.player(Player::lesson)?.content().name.clone());
     let week = name.and_then(|name| week_link(&name, sim.language()));
     let setup = tr!(sim, "Setup" as dialog);
     let onclick = sim.dispatch_on_click(AppAction::SetSetup(Some(SetupTab::Settings)));
@@ -51,7 +53,10 @@ pub(crate) fn RunControls() -> Html {
 }
 
 fn title(sim: &SimulatorContext) -> Option<Html> {
-    if let Some(example) = current_example(sim).filter(|_| sim.mode() == Mode::Lesson) {
+    if let Some(lesson) = sim.player(Player::lesson)
+        && !lesson.content().title.is_empty()
+    {
+        let example = lesson.content();
         // A topic's first lesson can have the name that the picker already shows.
         return (protocol_name(sim) != example.title.as_str(sim.language())).then(|| {
             html! {

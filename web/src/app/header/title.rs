@@ -8,7 +8,7 @@ use super::protocol_menu::protocol_name;
 use crate::pages::gallery;
 use crate::platform::browser;
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::lesson::current_example;
+use crate::simulator::lesson::{current_example, lesson_title};
 use crate::state::{Route, use_app};
 
 /// Sets the document title for pages that do not set it themselves.
@@ -39,7 +39,8 @@ pub(crate) fn RunTitle() -> Html {
 fn run_title(sim: &SimulatorContext) -> String {
     let protocol = protocol_name(sim);
     let title = current_example(sim).map(|example| example.title.as_str(sim.language()).to_owned());
-    let title =
-        title.or_else(|| sim.session.read(|session| session.opened_scenario().title.clone()));
+    let title = title
+        .or_else(|| lesson_title(sim))
+        .or_else(|| sim.session.read(|session| session.opened_scenario().title.clone()));
     title.map_or(protocol.clone(), |title| format!("{title} · {protocol}"))
 }

@@ -2,19 +2,18 @@
 
 use quorate_catalog::BuiltinExercise;
 use quorate_core::{Language, Phrase, phrase};
-use quorate_lesson::Lesson;
+use quorate_lesson::{Assignment, Lesson, LessonContent};
 use quorate_scenario::{ParseWarning, Position, Scenario, decode};
 use quorate_simulator::Timestamp;
 
-use super::LIBRARY;
+use super::{LIBRARY, builtin_key};
 use crate::platform::deferred::OpenedLesson;
 use crate::state::Source;
 
 /// Opens `source` as a lesson or an exercise. If the lesson content is invalid, opens the scenario
 /// as a plain run. Returns `None` if `source` contains no lesson.
 pub(crate) fn open_lesson(source: &Source) -> Option<OpenedLesson> {
-    // The language does not matter, because this function does not use the assignment's localized
-    // text.
+    // The language does not matter, because the components look up the text that they show.
     let language = Language::default();
     let (scenario, note) = match source.example() {
         Some((BuiltinExercise::GROUP, id)) => (LIBRARY.builtin(id, language).ok()?.handout(), None),
@@ -65,10 +64,23 @@ pub(crate) fn open_lesson(source: &Source) -> Option<OpenedLesson> {
             scenario.end = opens_at;
             opened.exercise_start = Some(exercise.start);
         }
+        None if assignment.id.is_some() && assignment.follows_run() => {
+            // The questions hold only for the quiz's own run, so any other opens in free play.
+            let original = assignment.handout();
+            if scenario.setup == original.setup && scenario.actions == original.actions {
+                opened.parsed_lesson = quiz_lesson(&assignment);
+            }
+        }
         None if assignment.id.is_some() => opened.exercise_start = Some(0),
         _ => {
             opened.parsed_lesson = Lesson::new(&assignment.lesson, scenario).ok().flatten();
         }
     }
     Some(opened)
+}
+
+/// Returns the lesson that plays a built-in quiz.
+pub(super) fn quiz_lesson(quiz: &Assignment) -> Option<Lesson> {
+    let name = Some(builtin_key(quiz.id.as_deref()?));
+    Lesson::new(&LessonContent { name, ..quiz.lesson.clone() }, &quiz.handout()).ok()?
 }

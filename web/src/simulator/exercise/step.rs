@@ -1,8 +1,10 @@
-//! The tasks below the text of a teacher's step.
+//! The tasks below the text of a step in a teacher's lesson or a quiz.
 
 use quorate_lesson::{LessonStep, Task};
+use quorate_player::{Command, Player};
 use yew::{Html, component, html, use_effect_with};
 
+use super::open::quiz_lesson;
 use super::question::graded_question;
 use super::submission_form::SubmitAnswers;
 use super::{open_attempt, use_assignment};
@@ -13,6 +15,15 @@ use crate::simulator::context::use_simulator;
 pub(crate) fn StepTask() -> Html {
     let sim = use_simulator();
     let assignment = use_assignment(&sim);
+    // A built-in quiz is a script in one language, and another may only just have been downloaded.
+    use_effect_with((sim.session.clone(), assignment.clone()), |(session, assignment)| {
+        if let Some(translation) = assignment.as_deref().and_then(quiz_lesson)
+            && let Some(playing) = session.player(Player::lesson)
+            && playing.content() != translation.content()
+        {
+            session.send(Command::TranslateLesson(translation.into()));
+        }
+    });
     let current = sim.current_step();
     let is_last = current.as_ref().is_some_and(quorate_player::ShownStep::is_last);
     use_effect_with(assignment.clone().filter(|_| is_last), {

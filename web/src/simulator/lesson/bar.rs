@@ -15,7 +15,7 @@ use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
 use super::undo::{UndoButtons, use_undo_keys};
-use super::{current_example, exit_lesson};
+use super::{current_example, exit_lesson, lesson_title};
 use crate::platform::browser::{load_from_storage, save_to_storage};
 use crate::shortcuts::{LessonKey, Shortcut};
 use crate::simulator::citation::has_side_panel;
@@ -136,7 +136,9 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
 fn use_save_completion(sim: &SimulatorContext, step: Option<&ShownStep>) {
     let is_finished =
         step.is_some_and(|step| step.is_last() && !step.is_prompting && step.blocker.is_none());
-    let source = sim.app.source().filter(|_| is_finished && !sim.app.presentation.is_embedded());
+    // A quiz counts only once it is solved.
+    let is_saved = current_example(sim).is_some() && !sim.app.presentation.is_embedded();
+    let source = sim.app.source().filter(|_| is_finished && is_saved);
     let example = source.as_ref().and_then(Source::example);
     let name = example.map(|(group, id)| format!("{group}/{id}"));
     // The route changes before the next lesson has loaded, so the name must not be a dependency.
@@ -155,7 +157,7 @@ fn use_save_completion(sim: &SimulatorContext, step: Option<&ShownStep>) {
 #[hook]
 fn use_continue_focus(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button: &NodeRef) {
     let position = step.map(|step| (step.triggered_step.index, step.is_prompting));
-    let is_opening = sim.player(Player::progress).0 == 0 && current_example(sim).is_some();
+    let is_opening = sim.player(Player::progress).0 == 0 && lesson_title(sim).is_some();
     let takes_focus = !sim.app.presentation.is_embedded();
     let continue_button = continue_button.clone();
     use_effect_with((position, sim.session.clone()), move |(position, _)| {

@@ -27,7 +27,7 @@ mod week;
 
 use quorate_catalog::example;
 use quorate_lesson::{LessonContent, LessonPrompt};
-use quorate_player::Command;
+use quorate_player::{Command, Player};
 
 use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
@@ -54,6 +54,11 @@ pub(crate) use week::{activity_title, next_in_course, place_in_week, week_link, 
 /// Returns the built-in lesson that the URL names, if any.
 pub(crate) fn current_example(sim: &SimulatorContext) -> Option<&'static LessonContent> {
     example(&example_name(sim)?)?.try_lesson()
+}
+
+/// Returns the title of the built-in lesson or quiz that is playing, if any.
+pub(crate) fn lesson_title(sim: &SimulatorContext) -> Option<String> {
+    sim.player(Player::lesson)?.content().title.optional(sim.language()).map(str::to_owned)
 }
 
 /// Returns the name of the built-in lesson that the URL names, if any.

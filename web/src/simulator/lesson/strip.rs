@@ -9,7 +9,7 @@ use quorate_scenario::describe_action;
 use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 
-use super::current_example;
+use super::lesson_title;
 use super::links::back_link;
 use super::question::{prediction_feedback, prompt_parts};
 use super::takeaway::summary;
@@ -55,9 +55,7 @@ pub(crate) fn strip_heading(text: impl Into<Html>) -> Html {
 
 /// Renders the title and the introduction.
 fn opening(sim: &SimulatorContext) -> Html {
-    let example = current_example(sim);
-    let title = example
-        .map(|example| example.title.as_str(sim.language()).to_owned())
+    let title = lesson_title(sim)
         .or_else(|| sim.session.read(|session| session.opened_scenario().title.clone()));
     let title = title.unwrap_or_else(|| tr!(sim, "Lesson").to_owned());
     let lesson = sim.player(Player::lesson);
@@ -68,6 +66,10 @@ fn opening(sim: &SimulatorContext) -> Html {
             <p class="story-text">{ text }</p>
             if let Some(watch) = watch(sim).filter(|_| sim.is_playing()) {
                 <p class="story-hint">{ watch }</p>
+            }
+            // There is no task yet, but this also translates a built-in quiz.
+            if sim.session.read(|session| session.opened_scenario().has_lesson()) {
+                <Deferred part={DeferredComponent::StepTask} />
             }
         </>
     };

@@ -66,7 +66,11 @@ impl Library {
         let script = (self.script)(id, language).ok_or_else(unknown)?;
         let decoded = decode(&script, self.protocols)
             .map_err(|error| ConditionError::new(error.problem, &error.found))?;
-        Ok(Assignment { id: Some(id.to_owned()), ..Assignment::from_scenario(&decoded.scenario)? })
+        let mut assignment = Assignment::from_scenario(&decoded.scenario)?;
+        assignment.id = Some(id.to_owned());
+        // Links name a built-in exercise by its ID, and must not fix the language of its title.
+        assignment.lesson.title = assignment.scenario.title.take().unwrap_or_default().into();
+        Ok(assignment)
     }
 
     /// Returns the assignment that a scenario references or embeds.
@@ -101,10 +105,20 @@ impl Assignment {
         self.exercise.is_some() || self.lesson.questions().next().is_some()
     }
 
-    /// Returns the heading of the goal step. If that heading is empty, falls back to other text
-    /// from the lesson.
+    /// True if the questions are asked at different times of the run.
+    #[must_use]
+    pub fn follows_run(&self) -> bool {
+        let steps = &self.lesson.steps;
+        self.exercise.is_none() && steps.iter().any(|step| step.at != steps[0].at)
+    }
+
+    /// Returns the lesson's title or the heading of the goal step. If both are empty, falls back to
+    /// other text from the lesson.
     #[must_use]
     pub fn title(&self) -> &str {
+        if !self.lesson.title.is_empty() {
+            return &self.lesson.title;
+        }
         let goal = self.lesson.goal().into_iter();
         let texts = goal.flat_map(|(step, goal)| [&*step.heading, &step.text, &goal.condition]);
         let texts = texts.chain(self.lesson.steps.iter().map(|step| &*step.heading));

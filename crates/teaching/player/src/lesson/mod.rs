@@ -93,6 +93,14 @@ impl Player {
         self.mode.lesson().map(LessonState::lesson)
     }
 
+    pub(crate) fn translate_lesson(&mut self, translation: Rc<Lesson>) {
+        if let Some(state) = self.mode.lesson_mut()
+            && state.lesson.len() == translation.len()
+        {
+            state.lesson = translation;
+        }
+    }
+
     /// The number of steps reached and the total number of steps.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {

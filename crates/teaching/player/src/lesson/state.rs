@@ -14,7 +14,7 @@ use super::transition::Transition;
 /// The state of an active lesson. Playback pauses at each step.
 #[derive(Clone)]
 pub(crate) struct LessonState {
-    lesson: Rc<Lesson>,
+    pub(super) lesson: Rc<Lesson>,
     /// The lesson's duration without user actions.
     pub(crate) duration: Tick,
     /// The steps reached so far.
