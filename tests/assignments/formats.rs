@@ -84,6 +84,17 @@ fn graded_tasks_omit_answer_keys_even_for_builtin_quizzes() {
 }
 
 #[test]
+fn an_assigned_quiz_keeps_its_title_and_pauses_before_each_decision() {
+    let published = publish("[[item]]\nexercise = 'exercise/totem-decisions'");
+    let quiz = &tasks(&published, "1")[0];
+    assert_eq!((quiz.title.as_str(), quiz.questions.len()), ("You are the node in Totem", 7));
+    let first = &quiz.questions[0];
+    assert!(first.key.is_none() && first.question.text.contains("#1 and #3"));
+    let end = first.run.as_ref().and_then(|run| run.end).expect("a paused run");
+    assert_eq!((end.tick, end.index), (350_000, 6));
+}
+
+#[test]
 fn ten_custom_items_in_chinese_fit_in_a_short_link() {
     let mut assignment = Assignment { title: "第三次作业".into(), ..Assignment::default() };
     quorate_catalog::install();

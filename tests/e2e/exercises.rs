@@ -294,6 +294,20 @@ fn finish_opens_the_submission_form_and_the_solved_event_includes_the_name() {
 }
 
 #[test]
+fn a_quiz_that_follows_a_run_keeps_its_language_and_answers_after_a_reload() {
+    let page = PageBuilder::new("#/lab?preset=exercise/totem-decisions&stop=2").open();
+    page.find("heading", "You are C");
+    page.select(".story-answers button").click();
+    page.wait_for_text("Incorrect: Only #2");
+    page.wait_until("the answer in the URL", "return location.hash.includes('answers.01')");
+    page.find("button", "中文").click();
+    page.find("heading", "你是 C");
+    page.reload();
+    page.find("heading", "你是 C");
+    page.select(".story-answers [aria-pressed=true]");
+}
+
+#[test]
 fn editor_keeps_excess_text_and_reports_it() {
     let page = PageBuilder::new(&run_fragment(&format!("{BASE_LINK}~300.end"))).open();
     page.more("Add a step here");

@@ -3,7 +3,7 @@
 //!
 //! The definitions are in `content/exercises`, whose index explains how to revise one.
 
-use quorate_core::{Language, Phrase};
+use quorate_core::{Language, Phrase, tr};
 use quorate_lesson::DeadEnd;
 
 static LISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
@@ -11,6 +11,41 @@ static UNLISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/unlist
 
 /// Each ID with its protocol. The web app needs this before it has loaded the texts above.
 static INDEX: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exercise_index.rs"));
+
+/// Separate from the exercises, so that a list of their titles does not download these texts.
+static DECISIONS: &[Decision] = include!(concat!(env!("OUT_DIR"), "/decisions.rs"));
+
+/// A question of a quiz that follows a run. It pauses just before an event at `node`.
+struct Decision {
+    quiz: &'static str,
+    at: &'static str,
+    node: &'static str,
+    panels: &'static str,
+    messages: &'static str,
+    texts: &'static [(&'static str, &'static Phrase<0>)],
+}
+
+impl Decision {
+    /// Returns the statements of its lesson step, each after a line break.
+    fn script(&self, language: Language) -> String {
+        let Self { at, node, panels, messages, texts, .. } = *self;
+        let heading = tr!(language, "You are {node}");
+        let staging = [
+            ("heading", heading.as_str()),
+            ("about", node),
+            ("focus", node),
+            ("panels", panels),
+            ("messages", messages),
+        ];
+        let texts = texts.iter().map(|(keyword, text)| (*keyword, text.as_str(language)));
+        let mut script = String::new();
+        for (keyword, text) in staging.into_iter().chain(texts) {
+            // The colon keeps `#` and `_` literal.
+            script.extend(["\n", at, " ", keyword, ": ", text]);
+        }
+        script
+    }
+}
 
 /// A built-in exercise or quiz.
 #[derive(Debug)]
@@ -89,6 +124,12 @@ impl BuiltinExercise {
     /// Returns the script in the given language.
     #[must_use]
     pub fn script(&self, language: Language) -> String {
+        let decisions = DECISIONS.iter().filter(|decision| decision.quiz == self.id);
+        let steps: String = decisions.map(|decision| decision.script(language)).collect();
+        if !steps.is_empty() {
+            let [title, task] = [self.title, self.task].map(|text| text.as_str(language));
+            return format!("title {title}\n{}\n{} intro: {task}{steps}", self.run, self.start);
+        }
         let entry =
             |(keyword, text): &(&str, &Phrase<0>)| format!("{keyword} {}", text.as_str(language));
         let header = [("heading", self.title), ("say", self.task)];

@@ -104,8 +104,14 @@ impl Week {
     pub fn practice(&self) -> Vec<PracticeItem> {
         let Practice { exercises, lab } = &NOTES[self.number].2;
         let exercises = exercises.iter().filter_map(|&name| {
+            let exercise = BuiltinExercise::from_name(name)?;
+            let title = if exercise.is_quiz() {
+                text!("Quiz: {title}", title = exercise.title)
+            } else {
+                text!("Exercise: {title}", title = exercise.title)
+            };
             Some(PracticeItem {
-                title: text!("Exercise: {title}", title = BuiltinExercise::from_name(name)?.title),
+                title,
                 activities: vec![Activity { kind: ActivityKind::Exercise, name }],
             })
         });

@@ -10,6 +10,7 @@ use quorate_core::{Digest, Language};
 use quorate_diagram::{Area, Font, LessonPictureOptions, Point, Shape, Size};
 use quorate_lesson::{Lesson, Storyboard};
 
+use crate::common::lessons_and_quizzes;
 use crate::panel_layout::TAB_BAR_HEIGHT;
 
 /// Reports lanes whose messages have only just been sent, and so lie wholly after "now".
@@ -32,12 +33,9 @@ fn premature_lanes(drawing: &Shape) -> Option<String> {
 fn the_panels_of_every_step_have_only_the_listed_defects() {
     quorate_catalog::install();
     let mut found = BTreeSet::new();
-    for example in examples().chain(COURSE.examples()) {
-        let name = example.name();
-        let scenario = quorate_scenario::decode(example.script(), PROTOCOLS).expect(&name).scenario;
-        let lesson = Lesson::new(example.lesson(), &scenario).expect(&name).expect(&name);
+    for (name, lesson, scenario) in lessons_and_quizzes(examples().chain(COURSE.examples())) {
         let mut storyboard = Storyboard::new(&lesson, &scenario);
-        for (index, step) in example.lesson().steps.iter().enumerate() {
+        for (index, step) in lesson.content().steps.iter().enumerate() {
             storyboard.seek_step(index);
             for language in Language::ALL {
                 let case = format!("{name} {} {language:?}", index + 1);

@@ -1,10 +1,12 @@
 //! Checks what the lessons of Raft, Paxos, ZAB, gossip and Totem show on a phone.
 
-use quorate_catalog::{PROTOCOLS, diagrams, examples};
+use quorate_catalog::{diagrams, examples};
 use quorate_conformance::legibility::{Cause, defects};
 use quorate_core::Language;
 use quorate_diagram::{LessonLayout, LessonPicture, LessonPictureOptions, PanelDemands, Size};
 use quorate_lesson::{Lesson, Storyboard};
+
+use crate::common::lessons_and_quizzes;
 
 const FAMILIES: [&[&str]; 5] = [
     &["raft"],
@@ -47,12 +49,10 @@ fn for_each_step(
     ),
 ) {
     quorate_catalog::install();
-    for example in examples().filter(|it| FAMILIES.concat().contains(&it.group)) {
-        let name = example.name();
-        let scenario = quorate_scenario::decode(example.script(), PROTOCOLS).expect(&name).scenario;
-        let lesson = Lesson::new(example.lesson(), &scenario).expect(&name).expect(&name);
+    let examples = examples().filter(|it| FAMILIES.concat().contains(&it.group));
+    for (name, lesson, scenario) in lessons_and_quizzes(examples) {
         let mut storyboard = Storyboard::new(&lesson, &scenario);
-        for (index, step) in example.lesson().steps.iter().enumerate() {
+        for (index, step) in lesson.content().steps.iter().enumerate() {
             let options = LessonPictureOptions {
                 size: PHONE,
                 tab_bar_height: Some(TAB_BAR_HEIGHT),
@@ -76,6 +76,11 @@ fn nine_steps_in_ten_show_every_highlight_without_a_tap() {
             let picture = draw(options);
             // A highlight in a panel that had to shrink below the smallest font does not count.
             let is_legible = defects(&picture.shape).iter().all(|it| it.cause != Cause::TooSmall);
+            // A quiz has no highlights, and must not raise the lessons' share.
+            if case.starts_with("exercise/") {
+                assert!(is_legible, "{case} {language:?}");
+                return;
+            }
             if !is_legible || !LessonPicture::missing(&[picture], options.highlights).is_empty() {
                 incomplete.push(case);
             }

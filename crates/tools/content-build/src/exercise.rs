@@ -29,6 +29,8 @@ struct Exercise {
     dead_ends: Vec<DeadEnd>,
     #[serde(default)]
     quiz: Vec<QuizItem>,
+    #[serde(default, rename = "decision")]
+    decisions: Vec<Decision>,
 }
 
 #[derive(Deserialize)]
@@ -54,6 +56,20 @@ struct DeadEnd {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct QuizItem {
+    question: Spanned<Text>,
+    #[serde(rename = "choice")]
+    choices: Vec<Choice>,
+}
+
+/// A question that pauses the run just before a node's event.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Decision {
+    at: Line,
+    node: Line,
+    panels: Vec<String>,
+    messages: Vec<String>,
+    facts: Text,
     question: Spanned<Text>,
     #[serde(rename = "choice")]
     choices: Vec<Choice>,
@@ -94,6 +110,34 @@ pub(crate) fn index(content: &Content) -> Result<String> {
     }))
 }
 
+/// Generates a `&[Decision]` with the decisions of every quiz.
+pub(crate) fn decisions(content: &Content) -> Result<String> {
+    let index: Index = content.read("exercises/index.toml")?.parse()?;
+    let mut items = Vec::new();
+    for id in index.exercises.iter().chain(&index.unlisted).map(Spanned::get_ref) {
+        let source = content.read(&format!("exercises/{id}.toml"))?;
+        let Exercise { decisions, .. } = source.parse()?;
+        for Decision { at, node, panels, messages, facts, question, choices } in &decisions {
+            let mut texts = vec![("say", facts)];
+            texts.extend(Question::new(&source, question, choices)?.annotations());
+            items.push(format!(
+                "Decision {{ quiz: {id:?}, at: {:?}, node: {:?}, panels: {:?}, messages: {:?}, \
+                 texts: {} }}",
+                at.0,
+                node.0,
+                panels.join(" "),
+                messages.join(" "),
+                annotation_slice(&texts),
+            ));
+        }
+    }
+    Ok(rust::slice(items))
+}
+
+fn annotation_slice(texts: &[Annotation<'_>]) -> String {
+    rust::slice(texts.iter().map(|(keyword, text)| format!("({keyword:?}, {})", text.phrase())))
+}
+
 /// Generates a `&str` with one line of variants for each exercise.
 pub(crate) fn variants(content: &Content) -> Result<String> {
     Ok(format!("{:?}", content.read("exercises/variants.txt")?.without_comments()))
@@ -101,16 +145,26 @@ pub(crate) fn variants(content: &Content) -> Result<String> {
 
 fn exercise(content: &Content, id: &str) -> Result<String> {
     let source = content.read(&format!("exercises/{id}.toml"))?;
-    let Exercise { title, task, scenario, start_ms, common_question, goal, dead_ends, quiz } =
-        source.parse()?;
-    if goal.is_some() != quiz.is_empty() {
-        return Err(source.error_at(0, "an exercise needs either `[goal]` or `[[quiz]]`"));
+    let Exercise {
+        title,
+        task,
+        scenario,
+        start_ms,
+        common_question,
+        goal,
+        dead_ends,
+        quiz,
+        decisions,
+    } = source.parse()?;
+    let kinds = [goal.is_some(), !quiz.is_empty(), !decisions.is_empty()];
+    if kinds.into_iter().filter(|is_present| *is_present).count() != 1 {
+        let message = "an exercise needs either `[goal]`, `[[quiz]]` or `[[decision]]`";
+        return Err(source.error_at(0, message));
     }
     let mut texts: Vec<_> = goal.iter().flat_map(Goal::annotations).collect();
     for item in &quiz {
         texts.extend(Question::new(&source, &item.question, &item.choices)?.annotations());
     }
-    let texts = texts.iter().map(|(keyword, text)| format!("({keyword:?}, {})", text.phrase()));
     let stages = goal.as_ref().map_or(0, |goal| goal.condition.0.split(" then ").count());
     let dead_ends = rust::try_slice(dead_ends.iter().map(|DeadEnd { stage, when, reason }| {
         if !(1..=stages).contains(stage.get_ref()) {
@@ -126,7 +180,7 @@ fn exercise(content: &Content, id: &str) -> Result<String> {
         task.phrase(),
         statements.join(" ~ "),
         goal.as_ref().map(Goal::rules).unwrap_or_default(),
-        rust::slice(texts),
+        annotation_slice(&texts),
         common_question.map(|it| it.0),
     ))
 }

@@ -71,6 +71,7 @@ pub fn catalog() {
         write("exercises", &listed);
         write("unlisted_exercises", &unlisted);
         write("exercise_index", &exercise::index(content)?);
+        write("decisions", &exercise::decisions(content)?);
         write("variants", &exercise::variants(content)?);
         Ok(())
     });

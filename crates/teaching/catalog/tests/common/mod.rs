@@ -1,8 +1,39 @@
 //! Helpers for running scenarios and collecting failures.
 
-use quorate_catalog::PROTOCOLS;
+use quorate_catalog::{CatalogExample, PROTOCOLS, exercise_script, exercises};
 pub(crate) use quorate_conformance::common::{Failures, end_time, run_scenario};
+use quorate_core::Language::English;
+use quorate_lesson::{Assignment, Lesson, Library};
 use quorate_scenario::{Scenario, decode};
+
+pub(crate) const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
+
+/// The quizzes that pause a run for each question.
+pub(crate) fn decision_quizzes() -> Vec<Assignment> {
+    let quizzes = exercises().filter(|builtin| builtin.is_quiz());
+    let quizzes = quizzes.map(|quiz| LIBRARY.builtin(quiz.id, English).expect(quiz.id));
+    quizzes.filter(Assignment::follows_run).collect()
+}
+
+/// The name, lesson and scenario of these examples, and of the quizzes that play as lessons.
+pub(crate) fn lessons_and_quizzes(
+    examples: impl Iterator<Item = CatalogExample>,
+) -> Vec<(String, Lesson, Scenario)> {
+    let mut all = Vec::new();
+    for example in examples {
+        let name = example.name();
+        let scenario = decode(example.script(), PROTOCOLS).expect(&name).scenario;
+        let lesson = Lesson::new(example.lesson(), &scenario).expect(&name).expect(&name);
+        all.push((name, lesson, scenario));
+    }
+    for quiz in decision_quizzes() {
+        let scenario = quiz.handout();
+        let name = format!("exercise/{}", quiz.id.unwrap_or_default());
+        let lesson = Lesson::new(&quiz.lesson, &scenario).expect(&name).expect(&name);
+        all.push((name, lesson, scenario));
+    }
+    all
+}
 
 /// Parses a built-in script. Any warning is recorded as a failure.
 pub(crate) fn scenario(name: &str, text: &str, failures: &mut Failures) -> Option<Scenario> {
@@ -14,7 +45,7 @@ pub(crate) fn scenario(name: &str, text: &str, failures: &mut Failures) -> Optio
             Some(decoded.scenario)
         }
         Err(error) => {
-            failures.add(format!("{name}: {}", error.render(quorate_core::Language::English)));
+            failures.add(format!("{name}: {}", error.render(English)));
             None
         }
     }

@@ -2,17 +2,17 @@
 //! and that grading works as documented.
 
 mod dead_ends;
+mod decisions;
 
 use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome};
-use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
+use quorate_catalog::{PROTOCOLS, exercises};
 use quorate_core::Language::{self, English};
-use quorate_lesson::{Assignment, Lesson, LessonContent, LessonPlayer, Library, Submission};
-use quorate_scenario::{Scenario, decode, link, parse_action};
+use quorate_lesson::{Assignment, Lesson, LessonContent, LessonPlayer, Submission};
+use quorate_scenario::{LinkUse, Scenario, decode, link, parse_action, usable_link};
 use quorate_simulator::{ScheduledAction, Timestamp};
 
-use crate::common::Failures;
+use crate::common::{Failures, LIBRARY};
 
-const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
 const CATALOG: Catalog =
     Catalog { library: LIBRARY, variants: |_| "", example: |_| None, lab: |_, _| None };
 /// An exercise written by an instructor. `SOLUTION` solves it.
@@ -131,7 +131,10 @@ fn exercises_are_fully_localized_and_round_trip() {
         }
         let annotated_scenario =
             Scenario { annotations: lesson.annotations(), ..read(&builtin.script(language)) };
-        assert_eq!(LessonContent::read(&read(&link(&annotated_scenario))), Ok(lesson.clone()));
+        let shared = usable_link(&annotated_scenario, LinkUse::Replay).expect(builtin.id);
+        // A link has no title.
+        let expected = LessonContent { title: String::new().into(), ..lesson.clone() };
+        assert_eq!(LessonContent::read(&read(&shared)), Ok(expected));
     }
 }
 
