@@ -12,7 +12,7 @@ use crate::state::{
 };
 
 /// Each case is a fragment, a query string and the expected canonical fragment.
-const URLS: [(&str, &str, &str); 41] = [
+const URLS: [(&str, &str, &str); 42] = [
     ("", "", "#/"),
     ("#/", "", "#/"),
     ("#/gallery", "", "#/gallery"),
@@ -31,6 +31,7 @@ const URLS: [(&str, &str, &str); 41] = [
     ("#/lab?preset=some/partition&stop=4", "", "#/lab?preset=some/partition&stop=4"),
     ("", "?preset=some/partition&stop=4", "#/lab?preset=some/partition&stop=4"),
     ("#/lab?preset=exercise/some", "", "#/lab?preset=exercise/some"),
+    ("#/lab?preset=exercise/some&stop=2", "", "#/lab?preset=exercise/some&stop=2"),
     ("#/lab?preset=incident/some", "?ui=slide", "#/lab?preset=incident/some"),
     ("#/lab?s=1.some~400.end&story=some/one", "", "#/lab?s=1.some~400.end&story=some/one"),
     ("#/gallery/lectures", "", "#/gallery/lectures"),
