@@ -61,7 +61,7 @@ fn title(sim: &SimulatorContext) -> Option<Html> {
         return (protocol_name(sim) != example.title.as_str(sim.language())).then(|| {
             html! {
                 <span class="picker-title faint truncate"
-                    title={example.summary.as_str(sim.language())}
+                    title={example.summary.as_str(sim.language()).to_owned()}
                     data-protocol={protocol_name(sim)}>
                     <b>{ example.title.as_str(sim.language()) }</b>
                 </span>
