@@ -1,6 +1,7 @@
 //! The tests that span several packages and need no browser.
 
 mod assignments;
+mod decisions;
 mod manual;
 mod oracle;
 mod pseudo_language;

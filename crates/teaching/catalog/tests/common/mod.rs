@@ -3,17 +3,10 @@
 use quorate_catalog::{CatalogExample, PROTOCOLS, exercise_script, exercises};
 pub(crate) use quorate_conformance::common::{Failures, end_time, run_scenario};
 use quorate_core::Language::English;
-use quorate_lesson::{Assignment, Lesson, Library};
+use quorate_lesson::{Lesson, Library};
 use quorate_scenario::{Scenario, decode};
 
 pub(crate) const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
-
-/// The quizzes that pause a run for each question.
-pub(crate) fn decision_quizzes() -> Vec<Assignment> {
-    let quizzes = exercises().filter(|builtin| builtin.is_quiz());
-    let quizzes = quizzes.map(|quiz| LIBRARY.builtin(quiz.id, English).expect(quiz.id));
-    quizzes.filter(Assignment::follows_run).collect()
-}
 
 /// The name, lesson and scenario of these examples, and of the quizzes that play as lessons.
 pub(crate) fn lessons_and_quizzes(
@@ -26,9 +19,13 @@ pub(crate) fn lessons_and_quizzes(
         let lesson = Lesson::new(example.lesson(), &scenario).expect(&name).expect(&name);
         all.push((name, lesson, scenario));
     }
-    for quiz in decision_quizzes() {
+    for builtin in exercises().filter(|builtin| builtin.is_quiz()) {
+        let quiz = LIBRARY.builtin(builtin.id, English).expect(builtin.id);
+        if !quiz.follows_run() {
+            continue;
+        }
         let scenario = quiz.handout();
-        let name = format!("exercise/{}", quiz.id.unwrap_or_default());
+        let name = format!("exercise/{}", builtin.id);
         let lesson = Lesson::new(&quiz.lesson, &scenario).expect(&name).expect(&name);
         all.push((name, lesson, scenario));
     }

@@ -2,7 +2,6 @@
 //! and that grading works as documented.
 
 mod dead_ends;
-mod decisions;
 
 use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome};
 use quorate_catalog::{PROTOCOLS, exercises};

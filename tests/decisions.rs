@@ -1,19 +1,26 @@
 //! Checks the answer keys of the "You are the node" quizzes against the real protocols.
 
+use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
 use quorate_core::Language::English;
 use quorate_core::erase::Node;
 use quorate_core::{NodeId, Operation, Protocol};
 use quorate_gossip::swim::Swim;
-use quorate_lesson::{Assignment, Lesson, LessonContent, Task};
+use quorate_lesson::{Assignment, Lesson, LessonContent, Library, Task};
 use quorate_paxos::basic::{self, BasicPaxos};
 use quorate_raft::Raft;
 use quorate_simulator::{Detail, Event, Packet, Record, SentMessage, World};
 use quorate_totem::Totem;
 use quorate_zab::Zab;
 
-use crate::common::decision_quizzes;
-
+const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
 const EVENTS_MAX: u64 = 10_000;
+
+/// The quizzes that pause a run for each question.
+fn decision_quizzes() -> Vec<Assignment> {
+    let quizzes = exercises().filter(|builtin| builtin.is_quiz());
+    let quizzes = quizzes.map(|quiz| LIBRARY.builtin(quiz.id, English).expect(quiz.id));
+    quizzes.filter(Assignment::follows_run).collect()
+}
 
 fn typed_node<P: Protocol>(world: &World, node: NodeId) -> Option<&Node<P>> {
     world.processes()[node.index()].node.as_any().downcast_ref()
