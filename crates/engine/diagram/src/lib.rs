@@ -69,12 +69,13 @@ pub use cluster::{
 };
 pub use figures::{
     DiagramCache, LessonLayout, LessonPicture, LessonPictureOptions, PanelCache, PanelChoice,
-    PanelDemands, PanelPlaces, PictureTab, ProtocolDiagram, ProtocolDiagramOptions,
+    PanelDemands, PanelPlaces, PanelText, PictureTab, ProtocolDiagram, ProtocolDiagramOptions,
+    Structure,
 };
 pub use graphics::class;
 pub use graphics::font::Font;
 pub use graphics::geometry::{Area, Direction, Point, Size};
-pub use graphics::marks::{Element, Outline, badge, marks};
+pub use graphics::marks::{Element, Outline, badge, marks, with_mark_numbers};
 pub use graphics::number::Coordinate;
 pub use graphics::shape::{AttributeValue, Shape};
 pub use graphics::style::{Style, StyleResolver};

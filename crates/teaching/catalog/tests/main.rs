@@ -32,6 +32,7 @@ mod side_panel;
 mod success_cases;
 mod tcp;
 mod templates;
+mod text_alternatives;
 mod topic_guarantees;
 mod topic_properties;
 mod topics;

@@ -142,6 +142,26 @@ impl CellRowVisual {
             .then(|| cell_row.position.as_str(options.language));
         Some(Self { cells, hidden_count, is_by_node, epoch_name, caption, position_name })
     }
+
+    /// Lists the cells for screen readers, as in "index 1: SET x 8 (term 1)".
+    pub(crate) fn describe(&self, shows_epochs: bool, language: Language) -> String {
+        let mut entries = Vec::new();
+        for cell in self.cells.iter().filter(|cell| !cell.is_gap) {
+            let mut entry = cell.title();
+            if let Some(name) = self.position_name {
+                entry = format!("{name} {entry}");
+            }
+            if let Some(name) = self.epoch_name
+                && shows_epochs
+                && cell.epoch > 0
+            {
+                let epoch = cell.ballot.clone().unwrap_or_else(|| cell.epoch.to_string());
+                entry = format!("{entry} ({name} {epoch})");
+            }
+            entries.push(entry);
+        }
+        entries.join(tr!(language, "; "))
+    }
 }
 
 /// Names a row and the field that its cells show, as in "log, labeled by term".

@@ -469,7 +469,10 @@ impl ClusterDiagram {
                 text!("waiting for {node} to complete {operation}", operation = command.operation)
                     .render(language)
             }
-            None => tr!(language, "idle").to_owned(),
+            None => {
+                let [operation, response] = last_completed.clone().unwrap_or_default();
+                join_phrases(language, &[tr!(language, "idle").to_owned(), operation, response])
+            }
         };
         let name = text!("Client {client}", client = id).render(language);
         Some(ClientVisual {

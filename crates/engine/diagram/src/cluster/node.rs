@@ -350,6 +350,9 @@ impl NodeVisual {
         parts.extend(badge.map(|badge| badge.render(language)));
         parts.push(status_label);
         parts.extend(state_summary(view, language));
+        if self.values.as_ref().is_some_and(Vec::is_empty) {
+            parts.push(tr!(language, "no data").to_owned());
+        }
         parts.extend(self.values.iter().flatten().chain(&self.fields).cloned());
         parts.extend(view.meters().iter().map(|meter| meter_text(meter, language)));
         let is_by_node = self.cell_row.as_ref().is_some_and(|cell_row| cell_row.is_by_node);
@@ -360,6 +363,16 @@ impl NodeVisual {
             let committed_count = cells().filter(|cell| cell.committed).count();
             parts.push(text!("entries {count}", count = cells().count()).render(language));
             parts.push(text!("committed {count}", count = committed_count).render(language));
+        }
+        if let Some(row) = &self.cell_row {
+            parts.push(row.describe(self.has_epochs, language));
+        }
+        let arrows = view.relations.iter().filter(|relation| relation.has_arrow);
+        for text in arrows.map(|arrow| arrow.text).chain(view.group.map(|group| group.label)) {
+            let text = text.render(language);
+            if !parts.contains(&text) {
+                parts.push(text);
+            }
         }
         if self.writes_pending > 0 {
             parts.push(

@@ -6,9 +6,10 @@ use quorate_core::staging::{SECOND_RUN, matches};
 
 use super::LessonPictureOptions;
 use super::divider::Partition;
+use super::structure::Section;
 use crate::graphics::placement::Placement;
 pub(super) use crate::graphics::text::plain;
-use crate::{Area, Element, Outline, Point, Selection, Shape, Size};
+use crate::{Area, Element, Outline, Point, Selection, Shape, Size, with_mark_numbers};
 
 pub(super) fn area(left: f64, top: f64, width: f64, height: f64) -> Area {
     Area::at(Point::new(left, top), Size::new(width, height))
@@ -49,6 +50,7 @@ pub(crate) struct Canvas<'a> {
     /// The shapes that move, which are painted last and may cover text.
     pub(super) moving: Vec<Shape>,
     pub(super) description: Vec<String>,
+    pub(super) section: Section,
     pub(super) elements: Vec<Element>,
     pub(super) targets: Vec<Selection>,
     /// The bounds of the text and labels so far, which optional labels avoid.
@@ -76,6 +78,7 @@ impl<'a> Canvas<'a> {
             shapes: Vec::new(),
             moving: Vec::new(),
             description: Vec::new(),
+            section: Section::default(),
             elements: Vec::new(),
             targets: Vec::new(),
             placement: Placement::for_panel(width),
@@ -163,9 +166,10 @@ impl<'a> Canvas<'a> {
     pub(super) fn describe_from(&mut self, start: usize, id: &str, text: &str) {
         let text = plain(text);
         let group = Shape::group("fig-element").with_all(self.shapes.drain(start..));
-        self.shapes
-            .push(group.set("data-element", &format!("{}/{id}", self.id)).with_tooltip(&text));
-        self.description.push(text);
+        let id = format!("{}/{id}", self.id);
+        self.shapes.push(group.set("data-element", &id).with_tooltip(&text));
+        let highlights = self.scene.options.highlights;
+        self.description.push(with_mark_numbers(text, &[id], highlights, self.run.language));
     }
 
     /// Draws a line, which later labels avoid.

@@ -6,7 +6,9 @@ use quorate_core::{Tone, tr};
 use super::canvas::{Canvas, area};
 use super::colors::colored;
 use super::elements::{box_class, narrowed, tone_of};
+use super::structure::Cell;
 use crate::graphics::pen::Pen;
+use crate::graphics::text::join_phrases;
 use crate::{Area, Outline, Point};
 
 /// A wider cell wraps if the table does not fit.
@@ -133,6 +135,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
         draw_candidate(canvas, headings, (number, candidate), row, &cells.collect::<Vec<_>>());
         canvas.y += pitch + gap * f64::from(number == 1);
     }
+    canvas.section.rows.insert(0, headings.iter().map(|text| Cell::with_text(text)).collect());
     draw_dividers(canvas, &shown, top, pitch);
     draw_footer(canvas, has_key, omitted);
 }
@@ -188,12 +191,16 @@ fn draw_candidate(
     cells: &[(Area, Pen)],
 ) {
     let values = [&candidate.name].into_iter().chain(&candidate.fields);
-    let mut parts: Vec<_> =
-        headings.iter().zip(values).map(|(name, value)| format!("{name}: {value}")).collect();
+    let mut parts: Vec<_> = headings
+        .iter()
+        .zip(values.clone())
+        .map(|(name, value)| format!("{name}: {value}"))
+        .collect();
     parts.extend(candidate.wins.then(|| tr!(canvas.run, "picked").to_owned()));
     let description = parts.join(", ");
     let alias = format!("row-{number}");
     let y = row.center().y;
+    let start = canvas.description.len();
     canvas.element(&candidate.name, row, &description, |canvas| {
         canvas.name(&alias, row, Outline::Box, &description);
         if candidate.wins {
@@ -217,4 +224,12 @@ fn draw_candidate(
             }
         }
     });
+    let mut texts: Vec<_> = values.take(headings.len()).map(|text| Cell::with_text(text)).collect();
+    // The cells replace the row's line, except for its highlight numbers.
+    if let Some(first) = texts.first_mut() {
+        let picked = parts.pop().filter(|_| candidate.wins).unwrap_or_default();
+        let text = join_phrases(canvas.run.language, &[candidate.name.clone(), picked]);
+        *first = Cell { text, ..canvas.cell_from(start, description) };
+    }
+    canvas.section.rows.push(texts);
 }

@@ -156,8 +156,8 @@ impl Canvas<'_> {
         let Some(process) = self.run.state.processes.get(node.index()) else { return };
         let role =
             process.node.summary().map(|it| it.role).filter(|_| process.status == Status::Up);
-        let is_leader = role.is_some_and(|role| role.has_crown)
-            && !self.scene.options.staging.hides(ClusterDetail::Roles);
+        let hides_roles = self.scene.options.staging.hides(ClusterDetail::Roles);
+        let is_leader = role.is_some_and(|role| role.has_crown) && !hides_roles;
         let pen = Pen::bold((radius * 0.75).max(13.0).round());
         let (class, pen) = match role {
             None => ("fig-disc is-stopped", pen.dim()),
@@ -197,9 +197,15 @@ impl Canvas<'_> {
                 canvas.text(pen, letter, 2.0 * radius, &node.to_string());
             }
         });
-        let state =
-            role.map_or_else(|| self.run.status_name(process.status), |it| self.run.word(it.label));
-        let name = format!("{node}, {state}");
+        let has_sign = is_leader || role.is_none_or(is_faulty);
+        let name = match role {
+            None => format!("{node}, {}", self.run.status_name(process.status)),
+            Some(_) if hides_roles && !has_sign => node.to_string(),
+            Some(role) => format!("{node}, {}", self.run.word(role.label)),
+        };
+        if has_sign && !self.section.signs.contains(&name) {
+            self.section.signs.push(name.clone());
+        }
         self.placement.block(disc(at, 0.8 * radius));
         self.name(&format!("node/{node}"), disc(at, radius), Outline::Round, &name);
         let shape = self.selectable(

@@ -11,7 +11,7 @@ use super::canvas::{Scene, area, plain};
 use super::demand::{PanelDemands, Slot};
 use super::lesson_layout::{LessonLayout, Viewport};
 use super::panel::{CARD_RADIUS, Sheet, trimmed};
-use super::{large_cluster, source};
+use super::{Structure, large_cluster, source};
 use crate::{
     Area, ClusterOptions, ClusterPicture, Element, Emphasis, EntryText, Highlights, Point,
     Selection, Shape, Size,
@@ -144,6 +144,8 @@ pub struct LessonPicture {
     pub active_tab: String,
     /// The text alternative, with one line per element.
     pub description: Vec<String>,
+    /// The tables and lists that those lines form, apart from the cluster view's.
+    pub structure: Structure,
     /// The nodes and messages that can be selected outside the cluster view, in drawing order.
     pub targets: Vec<Selection>,
     /// The time at which the drawing changes, unless an event comes first.
@@ -241,7 +243,7 @@ impl LessonPicture {
         let cluster_area = draw_places(&mut sheet, scene, panels, timeline, layout).map(|it| {
             area(it.left * scale, it.top * scale, it.width() * scale, it.height() * scale)
         });
-        let Sheet { shapes, mut elements, description, targets, .. } = sheet;
+        let Sheet { shapes, mut elements, description, structure, targets, .. } = sheet;
         elements.iter_mut().for_each(|it| it.transform(Point::default(), scale));
         let shape = Shape::root("protocol-diagram lesson-picture", size).with_all(shapes);
         let shape = shape.number("width", size.width * scale).number("height", size.height * scale);
@@ -256,6 +258,7 @@ impl LessonPicture {
             shows_messages: scene.has_traffic,
             active_tab,
             description,
+            structure,
             targets,
             expiry: scene.run.time.expiry(),
         }

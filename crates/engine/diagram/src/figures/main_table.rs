@@ -119,12 +119,13 @@ impl ProtocolDiagram {
             let shape = Shape::root("protocol-diagram", size)
                 .number("width", width)
                 .number("height", height);
-            let Sheet { shapes, description, targets, mut elements, .. } = sheet;
+            let Sheet { shapes, description, structure, targets, mut elements, .. } = sheet;
             elements.iter_mut().for_each(|it| it.transform(Point::default(), scale));
             let shape = shape.with_all(shapes);
             Self {
                 shape,
                 description,
+                structure,
                 targets,
                 elements,
                 has_many_panels: false,

@@ -1,6 +1,6 @@
 //! Draws a matrix.
 
-use quorate_core::diagrams::{ColumnSet, Header, Look, Matrix, Row};
+use quorate_core::diagrams::{ColumnSet, Header, Look, Matrix, Row, Tile};
 use quorate_core::{Tone, tr};
 
 use super::canvas::{Canvas, area, plain};
@@ -8,6 +8,7 @@ use super::divider::{DIVIDER_HEIGHT, subject};
 use super::elements::{full_text, narrowed, tone_of};
 use super::matrix_cursors;
 use super::matrix_fit::{self, HEADING, Line, is_slim};
+use super::structure::Cell;
 use super::tracks::{self, Rows, Tracks};
 use crate::graphics::marks::enclosing;
 use crate::graphics::number::polyline;
@@ -170,7 +171,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     draw_groups(canvas, &grid);
     let top = canvas.y;
     let earlier = count_of_earlier_columns(canvas, &grid, matrix);
+    let start = canvas.description.len();
     draw_column_headers(canvas, &grid, matrix, earlier.as_ref().unwrap_or(&matrix.corner));
+    canvas.section.rows.push(header_cells(canvas, &grid, matrix, start));
     let omissions = omissions(canvas, &grid, matrix, visible.omitted, earlier.is_some());
     let label_y = canvas.y + 7.0;
     let has_sets = matrix.column_sets.iter().any(|it| grid.position(&it.column).is_some());
@@ -395,10 +398,24 @@ fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix, co
     canvas.y += height + if headers().any(|it| !it.1.note.is_empty()) { 18.0 } else { 2.0 };
 }
 
+/// The header row of the text alternative. The headers that were drawn have lines from `start`.
+fn header_cells(canvas: &Canvas<'_>, grid: &Grid, matrix: &Matrix, start: usize) -> Vec<Cell> {
+    let mut cells = vec![Cell::with_text(&matrix.corner)];
+    for (line, (_, header)) in (start..canvas.description.len()).zip(&grid.columns) {
+        cells.push(Cell { lines: line..line + 1, ..Cell::with_text(&header.group) });
+    }
+    if matrix.rows.iter().any(|row| row.caption.is_some()) {
+        cells.resize(1 + grid.columns.len().max(1), Cell::default());
+        cells.push(Cell::with_text(&matrix.caption_heading));
+    }
+    cells
+}
+
 fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, band: Area) {
     let name = full_name(header);
     let mut heading = Area { right: grid.edges[0] - 4.0, ..band };
     canvas.name(&format!("{}/header", header.id), narrowed(heading, -1.0), Outline::Box, &name);
+    let start = canvas.description.len();
     canvas.element(&header.id, narrowed(band, -2.0), &name, |canvas| {
         if let Some(node) = header.node {
             let radius = grid.radius.min(band.height() / 2.0 + 0.5);
@@ -413,6 +430,7 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
             None => canvas.block(HEADING.start(), heading, &header.text, &header.note),
         }
     });
+    let mut cells = vec![canvas.cell_from(start, String::new())];
     draw_row_set(canvas, grid, row, band);
     let mut column = 0;
     let is_joined =
@@ -424,12 +442,11 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
         let mut tile = row.tiles[joined[0].0].clone();
         // The timer of one node says nothing about the others in a merged row.
         tile.remaining.take_if(|_| header.node != row.header.node);
-        canvas.tile(
-            &id(&joined[0]),
-            format!("{name}, {}", self::name(&joined[0].1)).trim_end_matches(", "),
-            bounds,
-            &tile,
-        );
+        let mut context = format!("{name}, {}", self::name(&joined[0].1));
+        context.truncate(context.trim_end_matches(", ").len());
+        let start = canvas.description.len();
+        canvas.tile(&id(&joined[0]), &context, bounds, &tile);
+        cells.resize(cells.len() + joined.len(), canvas.cell_from(start, context));
         for line in &joined[1..] {
             canvas.name(&id(line), bounds, Outline::Box, &full_text(&tile));
         }
@@ -438,7 +455,25 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
         canvas.rect("fig-box is-absent", grid.cell(0, band), 7.0);
         canvas.block(Pen::NOTE, grid.cell(0, band), tr!(canvas.run, "empty"), "");
     }
-    let Some(caption) = &row.caption else { return };
+    if grid.columns.is_empty() {
+        cells.push(Cell::with_text(tr!(canvas.run, "empty")));
+    }
+    if let Some(caption) = &row.caption {
+        let start = canvas.description.len();
+        draw_caption(canvas, grid, header, row, caption, band);
+        cells.push(canvas.cell_from(start, String::new()));
+    }
+    canvas.section.rows.push(cells);
+}
+
+fn draw_caption(
+    canvas: &mut Canvas<'_>,
+    grid: &Grid,
+    header: &Header,
+    row: &Row,
+    caption: &Tile,
+    band: Area,
+) {
     let lines = grid.caption_lines(canvas, row);
     if lines.is_empty() && grid.caption_width == 0.0 {
         return canvas.description.push(plain(&full_text(caption)));
@@ -476,8 +511,8 @@ fn draw_row_set(canvas: &mut Canvas<'_>, grid: &Grid, row: &Row, band: Area) {
     if shows_set_name(canvas, row) {
         let x = first.left + 16.0 + canvas.measure(Pen::LABEL, &row.set_name) / 2.0;
         canvas.label(pen, &[Point::new(x, first.top - 13.0)], &row.set_name);
-        canvas.description.push(plain(&description));
     }
+    canvas.description.push(plain(&format!("{}: {}", name(&row.header), description.trim_start())));
     for outline in outlines {
         // A set that spans a partition was collected at another time, so the divider skips it.
         let dividers = canvas.boundaries(grid.columns.iter().map(|it| subject(&it.1)));

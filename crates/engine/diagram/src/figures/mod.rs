@@ -32,6 +32,7 @@ mod sets;
 mod side_panel;
 mod source;
 mod stack;
+mod structure;
 mod text;
 mod tracks;
 mod tree;
@@ -48,6 +49,7 @@ pub use lesson_layout::LessonLayout;
 pub use lesson_picture::{LessonPicture, LessonPictureOptions, PictureTab};
 use panel::Sheet;
 pub use stack::PanelPlaces;
+pub use structure::{PanelText, Structure};
 
 /// From this width, each panel is a card with a margin. Narrower diagrams only have dividers.
 const CARD_WIDTH: f64 = 600.0;
@@ -102,6 +104,8 @@ pub struct ProtocolDiagram {
     pub shape: Shape,
     /// The text alternative, with one line per element.
     pub description: Vec<String>,
+    /// The tables and lists that those lines form.
+    pub structure: Structure,
     /// The nodes and messages that can be selected, in drawing order.
     pub targets: Vec<Selection>,
     /// The visible elements, in pixels unless the width is outside the unscaled range.
@@ -173,7 +177,15 @@ impl ProtocolDiagram {
             .number("width", options.size.width)
             .number("height", height * options.size.width / width)
             .with_all(sheet.shapes);
-        let Sheet { description, targets, elements, .. } = sheet;
-        Self { shape, description, targets, elements, has_many_panels, expiry: run.time.expiry() }
+        let Sheet { description, structure, targets, elements, .. } = sheet;
+        Self {
+            shape,
+            description,
+            structure,
+            targets,
+            elements,
+            has_many_panels,
+            expiry: run.time.expiry(),
+        }
     }
 }

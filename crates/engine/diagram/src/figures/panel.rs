@@ -6,6 +6,7 @@ use quorate_core::tr;
 
 use super::canvas::{Canvas, Scene, area, plain};
 use super::demand::is_band;
+use super::structure::Structure;
 use super::{chart, comparison, lanes, matrix, phases, position_ring, ring, sets, tree};
 use crate::graphics::mark_outline::text_areas;
 use crate::graphics::marks::{layered, marks_among, unnumbered_marks};
@@ -33,6 +34,7 @@ pub(super) struct Sheet {
     pub(super) shapes: Vec<Shape>,
     pub(super) elements: Vec<Element>,
     pub(super) description: Vec<String>,
+    pub(super) structure: Structure,
     pub(super) targets: Vec<Selection>,
     /// The report of a violation, which the next panel shows.
     pub(super) violation: Option<Tile>,
@@ -125,7 +127,9 @@ impl Sheet {
     fn place(&mut self, mut canvas: Canvas<'_>, card: Area, corner: Point, scale: f64) {
         let id = canvas.scene.full_id(&canvas.panel.id);
         let title = plain(&canvas.panel.title);
-        canvas.elements.insert(0, Element::new(id.clone(), card.expanded(-3.0), title));
+        canvas.elements.insert(0, Element::new(id.clone(), card.expanded(-3.0), title.clone()));
+        canvas.section.title = title;
+        canvas.section.highlights = canvas.summarize_highlights();
         let mut group = Shape::group("fig-panel").set("data-element", &id);
         if self.is_flush {
             let [left, right, ..] = card.corners();
@@ -160,7 +164,10 @@ impl Sheet {
         });
         canvas.elements.iter_mut().for_each(|it| it.transform(offset, scale));
         self.elements.append(&mut canvas.elements);
+        let start = self.description.len();
         self.description.append(&mut canvas.description);
+        canvas.section.lines = start..self.description.len();
+        self.structure.sections.push(canvas.section);
         self.targets = canvas.targets;
     }
 }

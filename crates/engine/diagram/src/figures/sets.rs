@@ -3,7 +3,7 @@
 use quorate_core::diagrams::{NamedSet, Sets, names};
 use quorate_core::{CompactSort, tr};
 
-use super::canvas::{Canvas, area};
+use super::canvas::{Canvas, area, plain};
 use super::elements::disc;
 use super::matrix::draw_set;
 use crate::graphics::pen::Pen;
@@ -50,6 +50,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, Sets { members, sets }: &Sets) {
         canvas.node(collector, owner, owner_radius);
         let id = format!("{}/owner", set.id);
         canvas.name(&id, disc(owner, owner_radius), Outline::Round, &set.task);
+        canvas.description.push(plain(&format!("{collector}: {}", set.task)));
         for (index, (node, _)) in members.iter().enumerate() {
             let links = [(collector, *node), (*node, collector)];
             let arrows = set
@@ -92,5 +93,8 @@ fn draw_name(canvas: &mut Canvas<'_>, set: &NamedSet, space: Area) {
     let pen = Pen::bold(14.0).toned(set.tone);
     let width = (canvas.measure(pen, &label) + 16.0).min(space.width());
     let bounds = Area::around(space.center(), Size::new(width, space.height()));
-    canvas.element(&set.id, bounds, &label, |canvas| canvas.block(pen, bounds, &label, ""));
+    // Without a quorum size, only the outline shows the members.
+    let has_outline_only = *needed == 0 && !set.members.is_empty();
+    let description = if has_outline_only { format!("{name} ({nodes})") } else { label.clone() };
+    canvas.element(&set.id, bounds, &description, |canvas| canvas.block(pen, bounds, &label, ""));
 }

@@ -1,7 +1,7 @@
 //! The yellow outlines and numbers that link the elements of a picture to a lesson's text.
 
-use quorate_core::CompactSort;
 use quorate_core::staging::Highlight;
+use quorate_core::{CompactSort, Language, tr};
 
 use crate::graphics::mark_outline::outline;
 use crate::graphics::placement::Placement;
@@ -65,6 +65,22 @@ impl Element {
             self.outline = Outline::Line(map(from), map(to));
         }
     }
+}
+
+/// Appends the number of each highlight that includes one of the `ids` to an element's text.
+#[must_use]
+pub fn with_mark_numbers(
+    mut text: String,
+    ids: &[String],
+    highlights: &[Highlight],
+    language: Language,
+) -> String {
+    for (number, highlight) in (1_usize..).zip(highlights) {
+        if ids.iter().any(|id| highlight.includes(id)) {
+            text = tr!(language, "{text}, highlight {number}");
+        }
+    }
+    text
 }
 
 /// Marks elements without numbering them.

@@ -3,7 +3,7 @@
 use std::f64::consts::FRAC_1_SQRT_2;
 
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{Meter, Service};
+use quorate_core::{Meter, NodeId, Service};
 
 use super::caption::{Caption, Detail, client_rows, node_rows};
 use super::elements::fixed_elements;
@@ -43,6 +43,8 @@ pub struct ClusterDrawing {
     link_labels: Vec<Shape>,
     /// The nodes, followed by the clients.
     participants: Vec<Participant>,
+    /// The sides of the partition, which the accessible names of the nodes list.
+    sides: Vec<Vec<NodeId>>,
     messages: MessageDrawing,
     legend: Vec<Label>,
     /// The key during playback. That of a stopped picture omits the messages that have a label.
@@ -64,6 +66,11 @@ impl ClusterDrawing {
         self.highlights.emphasis = highlights.emphasis.clone();
         if self.highlights != *highlights || self.cells != cells {
             *self = Self { highlights: highlights.clone(), cells, ..Self::default() };
+        }
+        let sides: Vec<_> = diagram.partition.regions.iter().map(|it| it.members.clone()).collect();
+        if self.sides != sides {
+            self.sides = sides;
+            self.participants.clear();
         }
         let titles = partition::titles(diagram);
         self.update_participants(diagram, &titles);
@@ -109,9 +116,15 @@ impl ClusterDrawing {
         }
         for client in &diagram.clients {
             let Some(seat) = partition::free_seat(client.id, diagram, titles) else { continue };
-            let rows = client_rows(client, diagram.options.language, seat.room);
+            let language = diagram.options.language;
+            let rows = client_rows(client, language, seat.room);
             let caption = Caption::new(client.id, rows, &seat, highlights);
-            let shape = caption.draw(participant::client(client, layout.client_size(), highlights));
+            let shape = caption.draw(participant::client(
+                client,
+                layout.client_size(),
+                language,
+                highlights,
+            ));
             self.participants.push(Participant { source: None, shape, caption });
         }
     }

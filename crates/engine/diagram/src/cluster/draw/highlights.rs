@@ -1,10 +1,11 @@
 //! Selection, focus and lesson highlights in the cluster view.
 
-use quorate_core::NodeId;
 use quorate_core::staging::{CLUSTER_PANEL, Highlight, SECOND_RUN};
+use quorate_core::{Language, NodeId};
 use quorate_simulator::{Group, MessageId};
 
 use crate::cluster::emphasis::Emphasis;
+use crate::graphics::marks::with_mark_numbers;
 use crate::graphics::shape::Shape;
 
 /// An element that the user can select.
@@ -57,6 +58,8 @@ impl Selection {
 pub struct Highlights {
     /// The selected element.
     pub selection: Selection,
+    /// True if the user can select elements, which makes them buttons for screen readers.
+    pub is_operable: bool,
     /// The element with keyboard focus.
     pub focus: Selection,
     /// The nodes that the user has selected for one side of a new partition.
@@ -87,6 +90,25 @@ impl Highlights {
     /// True if a numbered highlight includes the element with this name.
     pub(super) fn is_marked(&self, name: &str) -> bool {
         self.marks.iter().any(|mark| mark.includes(&self.element_id(name)))
+    }
+
+    /// Appends the numbers of the highlights that include one of the named elements to a text.
+    pub(super) fn numbered(
+        &self,
+        text: String,
+        names: &dyn Fn() -> Vec<String>,
+        language: Language,
+    ) -> String {
+        if self.marks.is_empty() {
+            return text;
+        }
+        let ids: Vec<_> = names().iter().map(|name| self.element_id(name)).collect();
+        with_mark_numbers(text, &ids, &self.marks, language)
+    }
+
+    /// Exposes a selectable shape to screen readers.
+    pub(super) fn exposed(&self, shape: Shape, name: &str) -> Shape {
+        shape.set("role", if self.is_operable { "button" } else { "img" }).set("aria-label", name)
     }
 
     /// Creates the shape group for a selectable element, adding highlight classes to `class`.

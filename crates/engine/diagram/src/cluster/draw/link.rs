@@ -151,9 +151,12 @@ fn link(link: &LinkVisual, diagram: &ClusterDiagram, highlights: &Highlights) ->
     if let Some(icon) = icon {
         shape.push(rotated(Shape::path("bar", icon), link.angle).at(link.icon_position));
     }
-    // An intact link is hidden from screen readers unless it has focus.
-    if link.state != LinkState::Intact || highlights.focus == target {
-        shape.with_accessible_name(&link.name)
+    let LinkVisual { from, to, .. } = link;
+    let elements = || vec![format!("{from}-{to}"), format!("{to}-{from}")];
+    let name = highlights.numbered(link.name.clone(), &elements, diagram.options.language);
+    // An intact link is hidden from screen readers unless it has the focus or a highlight.
+    if link.state != LinkState::Intact || highlights.focus == target || name != link.name {
+        highlights.exposed(shape, &name)
     } else {
         shape
     }

@@ -116,6 +116,8 @@ fn tag(message: &MessageVisual, diagram: &ClusterDiagram) -> Option<Shape> {
 struct Drawn {
     visual: MessageVisual,
     symbol: Symbol,
+    /// The accessible name, with the numbers of any highlights.
+    name: String,
     shape: Shape,
 }
 
@@ -127,8 +129,12 @@ impl Drawn {
         highlights: &Highlights,
     ) -> Self {
         let tag = tag(visual, diagram).filter(|_| symbol == Symbol::Marker);
-        let shape = group(visual, symbol, highlights).with_all(tag).with_tooltip(&visual.name);
-        Self { visual: visual.clone(), symbol, shape }
+        let language = diagram.options.language;
+        let name =
+            highlights.numbered(visual.name.clone(), &|| vec![visual.element_name()], language);
+        let shape =
+            group(visual, &name, symbol, highlights).with_all(tag).with_tooltip(&visual.name);
+        Self { visual: visual.clone(), symbol, name, shape }
     }
 }
 
@@ -155,16 +161,16 @@ impl Placed<'_> {
     }
 }
 
-fn group(message: &MessageVisual, symbol: Symbol, highlights: &Highlights) -> Shape {
+fn group(message: &MessageVisual, name: &str, symbol: Symbol, highlights: &Highlights) -> Shape {
     let class = format!("message {}", classes(message));
     let group = if message.is_unsent() {
         // The message does not exist in the simulator yet, so it cannot be selected.
-        Shape::group(&format!("{class} is-unsent"))
+        Shape::group(&format!("{class} is-unsent")).with_accessible_name(name)
     } else {
         let shape = highlights.group(Selection::Message(message.id), &class);
-        shape.set("data-message", &message.id.to_string())
+        highlights.exposed(shape.set("data-message", &message.id.to_string()), name)
     };
-    group.with_accessible_name(&message.name).with(symbol.shape(message, message.angle))
+    group.with(symbol.shape(message, message.angle))
 }
 
 fn tone_class(message: &MessageVisual) -> &'static str {
@@ -347,9 +353,12 @@ pub(super) fn layers(placed: &[Placed<'_>], highlights: &Highlights) -> [Shape; 
             trails.push(fade(Shape::line(&class, at, message.at(message.stop_fraction))));
         }
         let is_cached = symbol == cached.symbol && pill.is_none();
-        let shape =
-            fade(if is_cached { cached.shape.clone() } else { group(message, symbol, highlights) })
-                .at(at);
+        let shape = fade(if is_cached {
+            cached.shape.clone()
+        } else {
+            group(message, &cached.name, symbol, highlights)
+        })
+        .at(at);
         match pill {
             Some((label, area)) => {
                 // A label beside the path could be mistaken for that of another link.

@@ -2,11 +2,13 @@
 
 use std::f64::consts::TAU;
 
+use quorate_core::diagrams::names;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, NodeId, Shape as Outline, Status, Tick, Tone, text, tr};
 
 use super::label::Label;
 use super::{Highlights, Selection};
+use crate::cluster::cell_row::meter_text;
 use crate::cluster::layout::Layout;
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClientVisual, ClusterDiagram, epidemic};
@@ -15,6 +17,7 @@ use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::number::Coordinate;
 use crate::graphics::shape::Shape;
+use crate::graphics::text::join_phrases;
 
 /// The offset from a capital letter's center to its baseline, in ems.
 const LETTER_BASELINE: f64 = 0.36;
@@ -39,11 +42,41 @@ const STACKED_RADIUS: f64 = 15.0;
 const HEADLINE_RADIUS: f64 = 24.0;
 pub(super) const LEASE_SIZE: Size = Size::new(84.0, 17.0);
 
-fn group(id: NodeId, class: &str, name: &str, highlights: &Highlights) -> Shape {
-    highlights
-        .group(Selection::Node(id), class)
-        .set("data-node", &id.to_string())
-        .with_accessible_name(name)
+fn group(
+    id: NodeId,
+    class: &str,
+    name: String,
+    language: Language,
+    highlights: &Highlights,
+) -> Shape {
+    let parts = ["", "/timer", "/cells", "/field", "/caption"];
+    let elements = || parts.iter().map(|part| format!("{id}{part}")).collect();
+    let name = highlights.numbered(name, &elements, language);
+    let shape = highlights.group(Selection::Node(id), class).set("data-node", &id.to_string());
+    highlights.exposed(shape, &name)
+}
+
+/// Completes a node's name with what depends on the other nodes and on the user.
+fn full_name(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> String {
+    let language = diagram.options.language;
+    let stale = if node.is_stale { tr!(language, " (stale)") } else { "" };
+    let mut parts = vec![node.name.replacen(&node.label, &format!("{}{stale}", node.label), 1)];
+    if diagram.layout.has_captions {
+        let fact = diagram.fact(node).map(|chip| chip.text);
+        parts.extend(fact.filter(|text| *text != node.headline && *text != node.label));
+        parts.extend(diagram.tallies(node).iter().map(|meter| meter_text(meter, language)));
+    }
+    if let Some(side) = diagram.partition.regions.iter().find(|it| it.members.contains(&node.id)) {
+        let side = tr!(language, "partition side ({nodes})", nodes = names(&side.members));
+        parts.push(highlights.numbered(side, &|| vec!["partition".to_owned()], language));
+    }
+    if highlights.violations.contains(node.id) {
+        parts.push(tr!(language, "a property was violated here").to_owned());
+    }
+    if highlights.partition.contains(node.id) {
+        parts.push(tr!(language, "marked for a partition").to_owned());
+    }
+    join_phrases(language, &parts)
 }
 
 fn icon(class: &str, path: &str, scale: f64, at: Point) -> Shape {
@@ -59,13 +92,18 @@ fn with_color(class: String, color: Option<&str>) -> String {
 }
 
 /// Renders a client as a laptop, without its caption.
-pub(super) fn client(client: &ClientVisual, size: Size, highlights: &Highlights) -> Shape {
+pub(super) fn client(
+    client: &ClientVisual,
+    size: Size,
+    language: Language,
+    highlights: &Highlights,
+) -> Shape {
     let class = if client.pending.is_empty() { "client" } else { "client is-waiting" };
     let class = &with_color(class.to_owned(), client.color);
     let (area, unit) = (Area::around(Point::default(), size), size.height / ICON_RADIUS);
     let side = area.right - 6.0 * unit;
     let screen = Area { left: -side, right: side, bottom: area.bottom - 7.0 * unit, ..area };
-    group(client.id, class, &client.name, highlights)
+    group(client.id, class, client.name.clone(), language, highlights)
         .at(client.at)
         .with(Shape::rect("halo", area.expanded(4.0), 8.0))
         .with(Shape::rect("body", screen, 4.0 * unit))
@@ -113,14 +151,11 @@ pub(super) fn look(node: &NodeVisual) -> String {
 /// Renders a node without its timer and caption.
 pub(super) fn node(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
     let (layout, radius) = (&diagram.layout, diagram.layout.radius);
-
-    let stale = if node.is_stale { tr!(diagram.options.language, " (stale)") } else { "" };
-    let role = format!("{}{stale}", node.label);
-    let name = node.name.replacen(&node.label, &role, 1);
+    let name = full_name(node, diagram, highlights);
     // A proposer that backs off keeps the color of a rejection.
     let contender = diagram.contender_of_node(node.id).filter(|_| node.tone != Tone::Rejection);
     let class = with_color(format!("node {}", look(node)), contender.map(class::contender));
-    let mut shape = group(node.id, &class, &name, highlights).at(node.at);
+    let mut shape = group(node.id, &class, name, diagram.options.language, highlights).at(node.at);
     shape.push(Shape::circle("halo", layout.outer_radius() + 2.0));
     if node.is_crowned() {
         shape.push(Shape::circle("glow", layout.outer_radius()));

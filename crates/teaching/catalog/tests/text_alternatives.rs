@@ -1,0 +1,88 @@
+//! Checks the tables, lists and names that screen readers get instead of a picture.
+
+use quorate_catalog::{PROTOCOLS, diagrams};
+use quorate_conformance::diagrams::{draw_with, find_all, highlight, picture_with};
+use quorate_core::Language::English;
+use quorate_core::staging::{ClusterDetail, Staging};
+use quorate_diagram::{LessonPicture, LessonPictureOptions, ProtocolDiagramOptions};
+
+use crate::diagrams::play;
+
+/// C misses the write.
+const RAFT: &str = "raft n3 c1 x1 w0 d5-5 k1~10 fire B election~60 cut AB-C~70 X B S8~130 end";
+
+fn raft(
+    panels: &'static [&'static str],
+    hidden: &'static [ClusterDetail],
+    marked: &'static str,
+) -> LessonPicture {
+    let staging = Staging { panels, hidden, ..Staging::default() };
+    let highlights = &[highlight(marked)];
+    let options = LessonPictureOptions { staging, highlights, ..Default::default() };
+    picture_with(diagrams("raft"), &play(RAFT), options)
+}
+
+fn node_names(picture: &LessonPicture, class: &str) -> Vec<String> {
+    let nodes = find_all(&picture.shape, class);
+    nodes.iter().filter_map(|node| Some(node.attribute("aria-label")?.to_string())).collect()
+}
+
+#[test]
+fn a_log_is_a_table_that_names_its_highlights() {
+    let picture = raft(&["logs"], &[], "logs/B/2");
+    let panel = picture.structure.read(&picture.description, English).remove(0);
+    let row = |node| panel.rows.iter().find(|row| row[0].starts_with(node)).expect("a row");
+    assert_eq!(panel.rows[0][1..3], ["1", "2"]);
+    assert!(row('B')[2].contains('8') && row('B')[2].ends_with("highlight 1"), "{panel:?}");
+    assert!(!row('A')[2].contains("highlight") && row('C')[2].starts_with("empty"), "{panel:?}");
+    assert!(panel.introduction.iter().any(|line| line.starts_with("Highlight 1: B")));
+    assert!(panel.items.contains(&"B, leader".to_owned()), "{panel:?}");
+    assert!(!panel.items.concat().contains("highlight"), "cells are read only once");
+}
+
+#[test]
+fn every_cell_is_read_under_its_own_headers() {
+    let mut count = 0;
+    for protocol in PROTOCOLS {
+        let id = protocol.meta().id;
+        let timeline = play(&format!("{id} x1 w200~900 end"));
+        let drawing = draw_with(diagrams(id), &timeline, ProtocolDiagramOptions::default());
+        for panel in drawing.structure.read(&drawing.description, English) {
+            assert!(!panel.title.is_empty(), "{id}");
+            for row in panel.rows.iter().skip(1) {
+                for (cell, column) in row.iter().zip(&panel.rows[0]).skip(1) {
+                    let context = format!("{}, {column}: ", row[0]);
+                    let lines = drawing.description.iter();
+                    let drawn: Vec<_> = lines.filter_map(|it| it.strip_prefix(&context)).collect();
+                    if let [drawn] = drawn[..] {
+                        assert!(cell.ends_with(drawn.trim_start_matches('–')), "{id}: {panel:?}");
+                        count += 1;
+                    }
+                }
+            }
+        }
+    }
+    assert!(count > 100, "{count}");
+}
+
+#[test]
+fn a_node_is_named_with_its_entries_side_and_highlight() {
+    let names = node_names(&raft(&["cluster"], &[], "cluster/B/cells"), "node");
+    for part in ["2: SET x 8 (term 1)", "partition side (A, B)", "highlight 1"] {
+        assert!(names[1].contains(part) && !names[2].contains(part), "{part}: {names:?}");
+    }
+}
+
+#[test]
+fn names_omit_what_a_lesson_hides() {
+    for (panels, class, hidden, word) in [
+        (&["logs"], "fig-node", &[ClusterDetail::Roles], "leader"),
+        (&["cluster"], "node", &[ClusterDetail::Roles], "leader"),
+        (&["cluster"], "node", &[ClusterDetail::Terms], "term"),
+        (&["cluster"], "node", &[ClusterDetail::Logs], "SET"),
+    ] {
+        assert!(node_names(&raft(panels, &[], ""), class).concat().contains(word), "{word}");
+        let names = node_names(&raft(panels, hidden, ""), class).concat();
+        assert!(!names.contains(word), "{names}");
+    }
+}
