@@ -55,7 +55,7 @@ fn every_panel_is_accessible() {
     ) {
         let page = open_and_wait(builder);
         page.assert_accessible();
-        page.find_by_prefix("image", "Node B,").click();
+        page.find_by_prefix("button", "Node B,").click();
         page.find("heading", "B");
         page.assert_accessible();
         for tab in PANELS {

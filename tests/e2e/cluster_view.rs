@@ -24,7 +24,7 @@ fn partition_shows_labeled_regions_without_moving_nodes() {
     let page = PageBuilder::new("#/lab?preset=raft/partition&stop=4").open();
     page.find("image", "2 nodes, 2 running: no quorum");
     page.find("image", "3 nodes, 3 running: a quorum");
-    page.find_by_prefix("image", "Node B, leader (stale)");
+    page.find_by_prefix("button", "Node B, leader (stale)");
     wait_for_layout(&page);
     let line_count = "return document.querySelectorAll('#stage .partition-line').length";
     assert_eq!(page.evaluate(line_count), json!(1));

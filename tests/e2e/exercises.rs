@@ -86,6 +86,7 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
     student.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
     student.find("button", "Play").click();
     student.find("heading", "Solved in one action");
+    student.wait_for_speech("Solved in one action.");
     student.find("button", "Play");
     student.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 1 }));
     student.wait_until(

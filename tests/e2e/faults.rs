@@ -9,7 +9,7 @@ use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 fn node_pauses_and_resumes() {
     let page = open(IDLE_CLUSTER);
     page.click_node_menu_item("B", "Pause");
-    page.find_by_prefix("image", "Node B, leader, paused");
+    page.find_by_prefix("button", "Node B, leader, paused");
     page.click_node_menu_item("B", "Resume");
     page.wait_for_action("resume B");
     assert_eq!(page.node_field("B", "status"), json!("up"));
@@ -62,10 +62,10 @@ fn client_sends_custom_request() {
     page.find("button", "Send: SET x 42").click();
     page.wait_for_action("ask X B S42");
     page.wait_until_gone("dialog", "Send a request");
-    page.find_by_prefix("image", "Client X, waiting for B to complete SET x 42");
+    page.find_by_prefix("button", "Client X, waiting for B to complete SET x 42");
     page.find("button", "Play").click();
     page.press("+");
-    page.find_by_prefix("image", "Client X, idle");
+    page.find_by_prefix("button", "Client X, idle");
 }
 
 #[test]
@@ -127,22 +127,22 @@ fn link_can_be_cut_and_healed() {
     open_menu();
     page.find("menuitem", "Cut only the link from C to D").click();
     page.wait_for_action("block C-D");
-    page.find("image", "Link from C to D: cut");
+    page.find("button", "Link from C to D: cut");
     open_menu();
     page.find("menuitem", "Cut C–D in both directions").click();
     page.wait_for_action("cut C-D");
-    page.find("image", "Link between C and D: cut");
+    page.find("button", "Link between C and D: cut");
     open_menu();
     page.find("menuitem", "Heal C–D").click();
     page.wait_for_action("heal C-D");
-    page.wait_until_gone("image", "Link between C and D: cut");
+    page.wait_until_gone("button", "Link between C and D: cut");
 }
 
 #[test]
 fn selected_nodes_can_be_partitioned() {
     let page = open(IDLE_CLUSTER);
     for name in ["Node A,", "Node B,"] {
-        let position = page.find_by_prefix("image", name).center();
+        let position = page.find_by_prefix("button", name).center();
         page.drag(&[position], Page::SHIFT);
     }
     page.find("button", "Partition from other nodes").click();
@@ -156,10 +156,10 @@ fn selected_nodes_can_be_partitioned() {
 fn cut_tool_creates_partition() {
     let page = open(IDLE_CLUSTER);
     page.find("button", "Partition").click();
-    let cluster_view = page.find("application", "Cluster view");
+    let cluster_view = page.find("toolbar", "Cluster view");
     let (left, top, width, height) = cluster_view.rectangle();
-    let (_, upper) = page.find_by_prefix("image", "Node B,").center();
-    let (_, lower) = page.find_by_prefix("image", "Node A,").center();
+    let (_, upper) = page.find_by_prefix("button", "Node B,").center();
+    let (_, lower) = page.find_by_prefix("button", "Node A,").center();
     let cut_y = (upper + lower) / 2.0;
     assert!(cut_y > top && cut_y < top + height);
     let cut_path = [0.1, 0.4, 0.7, 0.9].map(|fraction| (left + width * fraction, cut_y));
@@ -246,7 +246,7 @@ mod smoke {
     fn node_crashes_and_restarts() {
         let page = open(IDLE_CLUSTER);
         page.click_node_menu_item("B", "Crash");
-        page.find_by_prefix("image", "Node B, crashed");
+        page.find_by_prefix("button", "Node B, crashed");
         assert_eq!(page.node_field("B", "status"), json!("crashed"));
         page.wait_for_action("crash B");
         page.click_node_menu_item("B", "Restart");

@@ -43,7 +43,7 @@ fn leader_is_elected_without_input() {
         let nodes = state["nodes"].as_array();
         nodes.is_some_and(|nodes| nodes.iter().any(|node| node["role"] == json!("leader")))
     });
-    page.find("log", "Log of important events");
+    page.wait_for_speech("leader");
 }
 
 #[test]

@@ -9,7 +9,7 @@ const LARGE_CLUSTER: &str = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5\n1
 /// Opens the grid view. Returns the page and the coordinates of the grid's center.
 fn open() -> (Page, (f64, f64)) {
     let page = PageBuilder::new(&run_fragment(LARGE_CLUSTER)).open();
-    page.find("application", "Grid view");
+    page.find("toolbar", "Grid view");
     page.wait_until_settled();
     let center = "const wave = document.querySelector('.grid-overlay ellipse');
         const at = wave?.getBoundingClientRect();

@@ -9,7 +9,7 @@ const CRASHED_LEADER: &str = "#/lab?s=1.raft.n5.x7.w0~2000.crash.L~2000.end&spee
 fn wait_for_sentence(page: &Page, text: &str) {
     for list in [".sentences", "[role=log]"] {
         let latest = format!("document.querySelector('{list} > :last-child')?.textContent");
-        page.wait_until(text, &format!("return {latest}.includes('{text}')"));
+        page.wait_until(text, &format!("return {latest}?.includes('{text}')"));
     }
 }
 

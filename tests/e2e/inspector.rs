@@ -12,7 +12,7 @@ use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open};
 #[test]
 fn inspector_shows_role_term_and_log() {
     let page = open(FIVE_NODES);
-    page.find_by_prefix("image", "Node B,").click();
+    page.find_by_prefix("button", "Node B,").click();
     page.find("heading", "B");
     page.find("heading", "Log");
     for text in ["leader", "term 1", "SET y 7", "On disk", "In memory", "Timers"] {
@@ -39,7 +39,7 @@ fn log_view_aligns_conflicting_entries() {
 fn crashed_node_shows_disk_contents() {
     let page = open(FIVE_NODES);
     page.click_node_menu_item("B", "Crash");
-    page.find_by_prefix("image", "Node B, crashed").click();
+    page.find_by_prefix("button", "Node B, crashed").click();
     page.wait_for_panel_text("Only its durable state remains.");
     page.wait_for_panel_text("SET y 7");
 }

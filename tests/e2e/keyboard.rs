@@ -103,7 +103,7 @@ fn keyboard_cuts_link() {
     focus_cluster_view(&page);
     page.key(Key::Right);
     page.key(Key::Down);
-    page.find("image", "Link between A and B");
+    page.find("button", "Link between A and B");
     page.key(Key::Enter);
     select_with_arrow_keys(&page, "Cut A–B in both directions");
     page.wait_for_action("cut A-B");

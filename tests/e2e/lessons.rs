@@ -122,7 +122,7 @@ fn completing_task_advances_lesson() {
     page.wait_for_prompt("raft/re-election", 2);
     page.find("button", "Do it for me");
     page.wait_until_settled();
-    page.find_by_prefix("image", "Node A,").click();
+    page.find_by_prefix("button", "Node A,").click();
     page.find("menuitem", "Crash").click();
     page.wait_for_step("raft/re-election", 2);
 }
@@ -136,7 +136,7 @@ fn wrong_action_can_be_undone() {
     page.key(Key::PageDown);
     page.wait_for_prompt("raft/partition", 2);
     page.wait_until_settled();
-    page.find_by_prefix("image", "Node B,").click();
+    page.find_by_prefix("button", "Node B,").click();
     page.find("menuitem", "Isolate").click();
     page.find("heading", "The lesson cannot continue");
     page.audit_in_full_tier();

@@ -73,7 +73,7 @@ fn simulator_loads_without_layout_shift() {
                 page.wait(|| Some(page.evaluate(node_positions)).filter(|it| *it != json!([])));
             page.evaluate("release()");
             page.find("button", "Play");
-            page.find_by_prefix("image", "Node A");
+            page.select(".stage .node");
             page.flush_layout();
             assert_eq!(Some(page.evaluate(node_positions)), first, "{url} at {width}");
         }

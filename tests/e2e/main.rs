@@ -91,6 +91,7 @@ mod reload;
 mod rendering_cost;
 mod routes;
 mod scenario_forms;
+mod screen_reader;
 mod script_view;
 mod settle;
 mod sharing;

@@ -108,7 +108,7 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
     // value is then chosen.
     deliver(&page, "XD DA DB AD BD DA YE EA EC AE CE EA EC AE CE");
     deliver(&page, "EY");
-    page.find_by_prefix("image", "Client Y, idle");
+    page.find_by_prefix("button", "Client Y, idle");
     page.tab("State");
     page.wait_for_panel_text("Quorum that chose 3");
     let table = page.select("#protocol-view-text").property("textContent").unwrap_or_default();

@@ -360,7 +360,7 @@ impl Page {
     // ---- Element lookup
 
     /// Waits for an element with this role and exact accessible name, such as `("button", "Play")`
-    /// or `("image", "Client X, idle")`.
+    /// or `("button", "Client X, idle")`.
     pub(crate) fn find(&self, role: &str, name: &str) -> Element<'_> {
         Element::locate(self, Locator::Name { role: role.to_owned(), name: name.to_owned() })
     }

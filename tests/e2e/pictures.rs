@@ -113,7 +113,7 @@ fn generator_screenshot_pages() {
 fn generator_screenshot_panels() {
     for (size, width, height) in [("laptop", 1280, 800), ("phone", 360, 740)] {
         let page = PageBuilder::new(&run_fragment(FIVE_NODES)).size(width, height).open();
-        page.find_by_prefix("image", "Node B,").click();
+        page.find_by_prefix("button", "Node B,").click();
         page.press("\u{e00c}"); // Close the node's menu, which covers the tabs on a phone.
         for tab in PANELS {
             page.tab(tab);

@@ -98,7 +98,7 @@ const ROLES: &[&str] = &[
     "dialog",
     "menu",
     "region",
-    "application",
+    "toolbar",
     "link",
     "checkbox",
     "navigation",
@@ -119,7 +119,7 @@ fn simulator_page_is_fully_translated() {
         page.tab(tab);
         assert_eq!(untranslated_names(&page, ROLES), empty, "{tab}");
     }
-    page.find_by_prefix("image", "节点 B").click();
+    page.find_by_prefix("button", "节点 B").click();
     page.find("heading", "B");
     assert_eq!(untranslated_names(&page, ROLES), empty, "in the inspector");
     page.find("menu", "节点 B");

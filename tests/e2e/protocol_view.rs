@@ -15,15 +15,15 @@ fn diagram_is_the_default_tab_and_has_menus() {
     page.audit_in_full_tier();
     page.select("#protocol-node-C").click();
     page.menu_item("Crash").click();
-    page.find("image", "C, crashed");
+    page.find("button", "C, crashed");
     page.wait_until("the focus", "return document.activeElement.id === 'protocol-view'");
     page.key(Key::Right);
     page.select("#protocol-node-D .fig-selection");
     page.key(Key::Enter);
     page.menu_item("Crash").click();
-    page.find("image", "D, crashed");
+    page.find("button", "D, crashed");
     page.press(",");
-    page.wait_until_gone("image", "D, crashed");
+    page.wait_until_gone("button", "D, crashed");
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn swapping_the_views_survives_a_reload() {
     page.select(".side #stage .node");
     page.audit_in_full_tier();
     page.click_node_menu_item("C", "Crash");
-    page.find("image", "C, crashed");
+    page.find("button", "C, crashed");
     page.more("Swap cluster and diagram");
     page.select(".lab-stage #stage .node");
     page.select(".side .protocol-diagram");

@@ -188,7 +188,7 @@ fn play_ten_thousand_nodes(per_frame_script: &str) {
     let run = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5";
     let builder = PageBuilder::new(&format!("{}&speed=1", run_fragment(run))).with_service_worker();
     let page = builder.with_script(RECORD_FRAME_TIMES).isolated().open();
-    page.find("application", "Grid view");
+    page.find("toolbar", "Grid view");
     page.state();
     page.evaluate(&format!(
         "(function poll() {{ {per_frame_script}; requestAnimationFrame(poll) }})()"

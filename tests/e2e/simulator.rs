@@ -38,7 +38,7 @@ pub(crate) fn run_fragment(script: &str) -> String {
 /// Opens a scenario, paused, in a laptop-sized viewport.
 pub(crate) fn open(script: &str) -> Page {
     let page = PageBuilder::new(&run_fragment(script)).open();
-    page.find_by_prefix("image", "Node A");
+    page.find_by_prefix("button", "Node A");
     page.wait_until_settled();
     page
 }
@@ -121,7 +121,7 @@ impl Page {
 
     /// Opens the menu of the element whose accessible name starts with `name`.
     pub(crate) fn open_menu_of(&self, name: &str) {
-        let target = self.find_by_prefix("image", name);
+        let target = self.find_by_prefix("button", name);
         self.flush_layout();
         if !self.names("menu").is_empty() {
             self.key(Key::Escape);

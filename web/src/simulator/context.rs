@@ -91,6 +91,17 @@ impl SimulatorContext {
         format!("{}: {part}", self.tr(self.session.read(Session::meta).title))
     }
 
+    /// False in a figure, whose views can only be read.
+    pub(crate) fn has_operable_views(&self) -> bool {
+        !self.app.presentation.is_figure()
+    }
+
+    /// The ARIA role of a view. Screen readers pass the arrow keys to a toolbar, as they do to an
+    /// application, but Orca is silent when an application gets the focus.
+    pub(crate) fn view_role(&self) -> &'static str {
+        if self.has_operable_views() { "toolbar" } else { "group" }
+    }
+
     /// Reads the player.
     pub(crate) fn player<R>(&self, read: impl FnOnce(&Player) -> R) -> R {
         self.session.player(read)

@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use gloo::utils::document;
 use quorate_core::diagrams::{DiagramSource, Panel};
-use quorate_core::{NodeId, Tick, phrase};
-use quorate_diagram::{DiagramCache, ProtocolDiagram, Shape, Size};
+use quorate_core::{NodeId, Tick, phrase, tr};
+use quorate_diagram::{DiagramCache, ProtocolDiagram, Shape, Size, Structure};
 use quorate_player::Session;
 use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, MouseEvent, TargetCast, hook, html, use_effect_with, use_memo,
-    use_mut_ref, use_node_ref,
+    Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast, hook, html, use_effect_with,
+    use_memo, use_mut_ref, use_node_ref,
 };
 
 use crate::platform::browser::svg::ShapeElement;
@@ -20,6 +20,7 @@ use crate::shortcuts::{Shortcut, ViewKey};
 use crate::simulator::cluster_view::{handle_shortcut, main_view_position, next_focus};
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side};
+use crate::widgets::{DiagramText, stand_in};
 
 /// The ID prefixes of a panel that is the main view. A click there also opens the inspector.
 pub(crate) const MAIN_VIEW_IDS: [&str; 2] = ["main-", "second-main-"];
@@ -29,13 +30,16 @@ pub(crate) struct Drawing {
     pub(crate) shape: Shape,
     pub(crate) targets: Vec<Selection>,
     pub(crate) description: Vec<String>,
+    pub(crate) structure: Structure,
     /// The time at which the drawing changes, unless an event comes first.
     pub(crate) expiry: Tick,
 }
 
 impl From<ProtocolDiagram> for Drawing {
-    fn from(ProtocolDiagram { shape, targets, description, expiry, .. }: ProtocolDiagram) -> Self {
-        Self { shape, targets, description, expiry }
+    fn from(
+        ProtocolDiagram { shape, targets, description, structure, expiry, .. }: ProtocolDiagram,
+    ) -> Self {
+        Self { shape, targets, description, structure, expiry }
     }
 }
 
@@ -54,6 +58,9 @@ struct Surface {
     id_prefix: &'static str,
     targets: Vec<Selection>,
     description: Vec<String>,
+    structure: Structure,
+    /// The number of drawings so far.
+    revision: u64,
     /// True while a menu that was opened from the diagram is open.
     owns_menu: bool,
 }
@@ -61,15 +68,29 @@ struct Surface {
 impl Surface {
     fn show(&mut self, drawing: Drawing) {
         if let Some(svg) = &mut self.svg {
-            svg.update(&drawing.shape);
+            svg.update(&drawing.shape.set("aria-hidden", "true"));
         }
         self.targets = drawing.targets;
         self.description = drawing.description;
+        self.structure = drawing.structure;
+        self.revision += 1;
     }
 
     fn element_id(&self, target: Selection) -> Option<String> {
         let id = target.shape_id().filter(|_| self.targets.contains(&target))?;
         Some(format!("{}{id}", self.id_prefix))
+    }
+
+    fn stand_in_id(&self, target: Selection) -> Option<String> {
+        Some(format!("{}{}-button", self.id_prefix, target.shape_id()?))
+    }
+
+    fn name(&self, target: Selection, sim: &SimulatorContext) -> Option<String> {
+        match self.element_id(target) {
+            Some(id) => document().get_element_by_id(&id)?.get_attribute("aria-label"),
+            // The arrow keys also reach the nodes that no panel draws.
+            None => target.node().map(|node| tr!(sim, "Node {node}")),
+        }
     }
 
     fn open_menu(&mut self, sim: &SimulatorContext, target: Selection, window_position: [i32; 2]) {
@@ -129,24 +150,61 @@ pub(crate) fn use_surface<Inputs: PartialEq + 'static>(
             browser::focus(id);
         }
     });
-    let onclick = onclick(sim, &surface);
-    let oncontextmenu = onclick.clone();
-    let onkeydown = onkeydown(sim, &surface);
-    let surface = surface.borrow();
-    let text_id = format!("{id}-text");
-    // A lesson's picture may consist of the cluster view alone, which is a separate element.
-    let tabindex = if surface.description.is_empty() { "-1" } else { "0" };
+    let read = use_memo((id_prefix, sim.language()), |&(_, language)| {
+        let surface = Rc::clone(&surface);
+        Callback::from(move |()| {
+            let surface = surface.borrow();
+            surface.structure.read(&surface.description, language)
+        })
+    });
+    let revision = (!sim.is_playing()).then_some(surface.borrow().revision);
     html! {
         <>
-            <div class="protocol-view" {id} ref={host} {tabindex} role="application"
-                aria-label={sim.accessible_name(phrase!("Protocol diagram"))}
-                aria-describedby={text_id.clone()}
-                aria-activedescendant={surface.element_id(sim.selection())}
-                {oncontextmenu} {onclick} {onkeydown}>
-                { for surface.svg.as_ref().map(ShapeElement::html) }
-            </div>
-            <p id={text_id} hidden=true>{ surface.description.join("; ") }</p>
+            { view(sim, &surface, host) }
+            <DiagramText id={format!("{id}-text")} read={(*read).clone()} {revision} />
         </>
+    }
+}
+
+/// Renders the drawing. Screen readers find only its selectable parts here, and the rest in the
+/// text that follows.
+fn view(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>, host: NodeRef) -> Html {
+    let onclick = onclick(sim, surface);
+    let oncontextmenu = onclick.clone();
+    let onkeydown = onkeydown(sim, surface);
+    let surface = surface.borrow();
+    // A lesson's picture may consist of the cluster view alone, which is a separate element.
+    let is_operable = sim.has_operable_views() && !surface.description.is_empty();
+    let selection = sim.selection();
+    let nodes = surface.targets.iter().copied().filter(|target| target.node().is_some());
+    let mut targets: Vec<_> = nodes.collect();
+    if !targets.contains(&selection) {
+        targets.push(selection);
+    }
+    let mut active = None;
+    let mut buttons = Vec::new();
+    for target in targets.into_iter().filter(|_| is_operable) {
+        if let (Some(id), Some(name)) = (surface.stand_in_id(target), surface.name(target, sim)) {
+            if target == selection {
+                active = Some(id.clone());
+            }
+            buttons.push(stand_in(id, name));
+        }
+    }
+    let help = tr!(
+        sim,
+        "The arrow keys select a node or message. The diagram's content follows, under the next \
+         heading."
+    );
+    html! {
+        <div class="protocol-view" id={format!("{}view", surface.id_prefix)} ref={host}
+            tabindex={is_operable.then_some("0")} aria-hidden={(!is_operable).then_some("true")}
+            role="toolbar" aria-label={sim.accessible_name(phrase!("Protocol diagram"))}
+            aria-description={help} aria-activedescendant={active}
+            {oncontextmenu} {onclick} {onkeydown}>
+            { for surface.svg.as_ref().map(ShapeElement::html) }
+            <>{ for buttons }</>
+        </div>
     }
 }
 
@@ -155,9 +213,12 @@ fn onclick(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<M
     let surface = Rc::clone(surface);
     Callback::from(move |event: MouseEvent| {
         let element = event.target_dyn_into::<Element>();
+        let own_id = element.as_ref().map(Element::id);
         let id =
             element.and_then(|it| it.closest("[data-target]").ok()??.get_attribute("data-target"));
-        let target = surface.borrow().targets.iter().copied().find(|it| it.shape_id() == id);
+        let target = surface.borrow().targets.iter().copied().find(|target| {
+            target.shape_id() == id || surface.borrow().stand_in_id(*target) == own_id
+        });
         match target {
             Some(Selection::Node(node)) if event.shift_key() => {
                 sim.app.dispatch(AppAction::TogglePartition(node));

@@ -1,8 +1,11 @@
 //! Human-readable descriptions of events and messages.
 
+use quorate_core::text::format_duration;
 use quorate_core::{Language, Meta, Outcome, Tone, tr};
 use quorate_scenario::describe_event;
 use quorate_simulator::{Event, EventKind, Packet};
+
+use crate::platform::browser::speech::sentences;
 
 /// A one-sentence summary of an event.
 #[derive(Clone, PartialEq)]
@@ -22,11 +25,23 @@ pub(super) fn event_text(event: &Event, meta: &'static Meta, language: Language)
     if let Some(fired) = event.main_rule() {
         return EventText { sentence: fired.text.render(language), source: fired.rule.source };
     }
+    EventText { sentence: plain_description(event, meta, language), source: "" }
+}
+
+/// Says when and where an event occurred, and what followed from it, for screen readers.
+pub(crate) fn timed_event_text(event: &Event, meta: &'static Meta, language: Language) -> String {
+    let description = plain_description(event, meta, language);
+    let summary = event_text(event, meta, language).sentence;
+    let consequence = if summary == description { "" } else { &summary };
+    let time = format_duration(event.timestamp.tick);
+    sentences(&[&[&time, tr!(language, ": "), &description].concat(), consequence], language)
+}
+
+fn plain_description(event: &Event, meta: &'static Meta, language: Language) -> String {
     let location = event.location.map(|location| location.to_string()).unwrap_or_default();
     let description = describe_event(event, meta, language);
     let has_subject = !location.is_empty() && !matches!(event.kind, EventKind::Action(_));
-    let sentence = if has_subject { format!("{location} {description}") } else { description };
-    EventText { sentence, source: "" }
+    if has_subject { format!("{location} {description}") } else { description }
 }
 
 /// Returns the name of a message's type.

@@ -29,7 +29,7 @@ pub(crate) mod counterexample;
 pub(crate) mod custom_code;
 pub(crate) mod demo;
 pub(crate) mod diagram_surface;
-mod event_text;
+pub(crate) mod event_text;
 pub(crate) mod exercise;
 pub(crate) mod grid_view;
 pub(crate) mod handout;

@@ -1,11 +1,12 @@
 //! A figure for an essay: one picture of a run, with playback and the author's action buttons.
 
 use quorate_core::{Digest, Language, Phrase, Text, phrase, text, tr};
+use quorate_diagram::{PanelText, Structure};
 use quorate_figure_export::{View, space_time};
 use quorate_player::{Command, FigureOptions, Player, Session};
 use quorate_scenario::{ParseWarning, Position, parse_duration};
-use quorate_simulator::{Action, MessageFilter};
-use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref};
+use quorate_simulator::{Action, EventKind, MessageFilter};
+use yew::{Callback, Html, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -14,12 +15,15 @@ use crate::simulator::actions::button_label;
 use crate::simulator::cluster_view::NoticeBar;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::diagram_surface::{Draw, Drawing, MAIN_VIEW_IDS, use_surface};
+use crate::simulator::event_text::timed_event_text;
+use crate::simulator::timeline::Announcer;
 use crate::simulator::use_simulation::use_simulation;
 use crate::state::{AppAction, Notice, Side, fragment_settings, settings};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{DiagramText, Icon, icon};
 
 /// More buttons than this would leave no room for the picture.
 const BUTTONS_MAX: usize = 8;
+const LISTED_EVENTS_MAX: usize = 200;
 
 /// What the URL asks for, apart from the picture.
 #[derive(Default, Debug)]
@@ -95,6 +99,8 @@ pub(crate) fn Figure() -> Html {
             dispatcher.dispatch(AppAction::SetNotice(Some(Notice::Ignored(warning.clone()))));
         }
     });
+    // An essay may have many figures, so each is silent until its reader presses a button.
+    let is_used = use_state_eq(|| false);
 
     let FigureOptions { start, end, .. } = options.figure;
     let is_still = end == start.or(Some(0)) && options.buttons.is_empty();
@@ -106,22 +112,20 @@ pub(crate) fn Figure() -> Html {
     html! {
         <main id="run" class="figure-embed">
             <div class="figure-middle" ref={middle} />
-            <div class="figure-picture" role="img" aria-label={description(&sim)}>
-                <div inert={true}>
-                    if sim.second.is_some() && !shows_space_time(&sim) {
-                        <Deferred part={DeferredComponent::Comparison} />
-                    } else {
-                        <div class="lab-stage">
-                            if shows_space_time(&sim) {
-                                <div class="main-diagram is-fitted"><SpaceTime /></div>
-                            } else {
-                                { super::picture(&sim) }
-                            }
-                        </div>
-                    }
-                </div>
+            <div class="figure-picture" role="figure" aria-label={description(&sim)}>
+                if sim.second.is_some() && !shows_space_time(&sim) {
+                    <Deferred part={DeferredComponent::Comparison} />
+                } else {
+                    <div class="lab-stage">
+                        if shows_space_time(&sim) {
+                            <div class="main-diagram is-fitted"><SpaceTime /></div>
+                        } else {
+                            { super::picture(&sim) }
+                        }
+                    </div>
+                }
             </div>
-            <div class="figure-buttons">
+            <div class="figure-buttons" onclick={is_used.setter().to_callback().reform(|_| true)}>
                 if !is_still {
                     { key(&sim, symbol, label, Command::Toggle) }
                     { key(&sim, Icon::Replay, phrase!("Replay"), Command::ReplayFigure) }
@@ -129,6 +133,9 @@ pub(crate) fn Figure() -> Html {
                 { for options.buttons.iter().map(|action| action_button(&sim, action)) }
             </div>
             <NoticeBar />
+            if *is_used {
+                <Announcer />
+            }
             <Deferred part={DeferredComponent::RunTitle} />
         </main>
     }
@@ -150,12 +157,54 @@ fn SpaceTime() -> Html {
         let window = handle.player(Player::figure_range).unwrap_or_default();
         let (now, hidden) = (session.clock(), MessageFilter::default_kinds(session.meta()));
         let shape = space_time::draw(session, window, now, hidden, size, language);
-        Drawing { shape, targets: Vec::new(), description: Vec::new(), expiry: now + 1 }
+        Drawing {
+            shape,
+            targets: Vec::new(),
+            description: Vec::new(),
+            structure: Structure::default(),
+            expiry: now + 1,
+        }
     });
-    use_surface(&sim, MAIN_VIEW_IDS, language, draw)
+    let surface = use_surface(&sim, MAIN_VIEW_IDS, language, draw);
+    let read = use_memo((sim.session.clone(), language), |(handle, _)| {
+        let handle = handle.clone();
+        Callback::from(move |()| vec![list_events(&handle, language)])
+    });
+    let revision = (!sim.is_playing()).then_some(sim.now.clock);
+    html! { <>{ surface }<DiagramText id="space-time-text" read={(*read).clone()} {revision} /></> }
 }
 
-/// The picture's text alternative. It is not announced, because an essay may have many figures.
+/// Lists the messages, timeouts and faults that the space-time diagram has drawn so far.
+fn list_events(handle: &SessionHandle, language: Language) -> PanelText {
+    let (start, _) = handle.player(Player::figure_range).unwrap_or_default();
+    let (_, record) = handle.read(|session| space_time::replay(session, (start, session.clock())));
+    let meta = handle.read(Session::meta);
+    let mut filter = MessageFilter::new(meta, MessageFilter::default_kinds(meta));
+    let mut events = Vec::new();
+    for event in &record.events {
+        filter.observe(event);
+        let is_drawn = match &event.kind {
+            EventKind::Received { packet, .. } => !filter.hides(packet, event.cause),
+            EventKind::Lost(lost) => !filter.hides(&lost.packet, event.cause),
+            _ => event.has_marker(),
+        };
+        if is_drawn && event.timestamp.tick >= start {
+            events.push(event);
+        }
+    }
+    let listed = events.iter().take(LISTED_EVENTS_MAX);
+    let mut items: Vec<_> = listed.map(|event| timed_event_text(event, meta, language)).collect();
+    if let count @ 1.. = events.len() - items.len() {
+        items.push(tr!(language, "{count} row not shown" | "{count} rows not shown"));
+    }
+    PanelText {
+        title: tr!(language, "Space-time diagram").to_owned(),
+        items,
+        ..PanelText::default()
+    }
+}
+
+/// The picture's accessible name.
 fn description(sim: &SimulatorContext) -> String {
     let protocol = sim.tr(sim.session.read(Session::meta).title);
     let title = sim.app.route.title().unwrap_or_else(|| protocol.to_owned());

@@ -213,11 +213,6 @@ fn SimulatorLayout() -> Html {
             <UrlSync />
             <Deferred part={DeferredComponent::RunTitle} />
             <Announcer />
-            if let Some(second) = sim.second.as_deref() {
-                <ContextProvider<SimulatorContext> context={second.clone()}>
-                    <Announcer />
-                </ContextProvider<SimulatorContext>>
-            }
             if assignment_item().is_some() {
                 <Deferred part={DeferredComponent::Assignment(AssignmentPart::OpenItem)} />
             }

@@ -11,6 +11,7 @@ pub(crate) mod image;
 mod memory;
 mod pointer_focus;
 mod print;
+pub(crate) mod speech;
 pub(crate) mod svg;
 mod use_animation_frames;
 mod use_element_size;

@@ -75,6 +75,8 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let mut view = view_options(&sim.app, &sim.session, size.unwrap_or_default());
     view.picture_scale = props.scale;
     (view.highlights.selection, view.highlights.focus) = (sim.selection(), *focus);
+    let is_operable = sim.has_operable_views();
+    view.highlights.is_operable = is_operable;
     let deps = (view, sim.now, sim.session.clone(), sim.renderer.clone());
     use_effect_with(deps, |(view, _, session, renderer)| renderer.show(view, session));
 
@@ -109,11 +111,11 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
             if is_main && shows_toolbar(&sim) {
                 <Deferred part={DeferredComponent::Toolbar} />
             }
-            <div {class} id={view_element_id(sim.session.side())} ref={host} tabindex="0"
-                role="application"
+            <div {class} id={view_element_id(sim.session.side())} ref={host}
+                tabindex={is_operable.then_some("0")} role={sim.view_role()}
                 aria-label={sim.accessible_name(phrase!("Cluster view"))}
-                aria-describedby="stage-help"
-                aria-activedescendant={focused} onclick={input.onclick()}
+                aria-describedby={is_operable.then_some("stage-help")}
+                aria-activedescendant={focused} onclick={is_operable.then(|| input.onclick())}
                 oncontextmenu={input.oncontextmenu()} onkeydown={input.onkeydown()}
                 onpointerdown={input.onpointerdown()} onpointermove={input.onpointermove()}
                 onpointerup={input.onpointerup()} onpointercancel={input.onpointercancel()}
@@ -122,12 +124,15 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                 <Deferred part={DeferredComponent::CustomCodeLabel} />
             }
             if sim.session.side() == Side::First {
-                <p id="stage-help" class="visually-hidden">
+                <p id="stage-help" hidden=true>
                     { tr!(
                         sim,
                         "Use the arrow keys to select a node or message, Enter to open its action \
                          menu, and Space to play or pause.",
                     ) }
+                    if sim.app.run.tool == Tool::Cut && sim.app.has_shortcuts() {
+                        { " " }{ tr!(sim, "Press M on each node of one side, and then Enter.") }
+                    }
                 </p>
             }
             if is_main && sim.app.run.menu.is_some() && sim.is_active() {

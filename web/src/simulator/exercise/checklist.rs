@@ -3,11 +3,12 @@
 
 use quorate_core::{Argument, Language, phrase, text, tr};
 use quorate_lesson::{ActionKind, ClauseProgress, Exercise, Progress};
+use quorate_player::Session;
 use quorate_simulator::{Action, ScheduledAction};
 use yew::{Html, classes, html};
 
 use crate::simulator::context::SimulatorContext;
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Announce, Icon, icon};
 
 /// Maximum number of slots in a row. Larger counts are shown as a number only.
 const SLOTS_MAX: usize = 7;
@@ -114,7 +115,10 @@ fn clause_row(
     let class = if count.is_met() && !is_holding { "is-met" } else { "is-missing" };
     html! {
         <li>
-            <span aria-live="polite">
+            <span>
+                if is_next && sim.session.read(Session::is_changed) {
+                    <Announce text={tr!(sim, "Next goal: {label}")} />
+                }
                 if is_next {
                     <strong>{ label }</strong>
                 } else {

@@ -19,11 +19,12 @@ use yew::{
 use super::checklist::{goal_rows, limits_line};
 use super::submission_form::SolvedExercise;
 use super::{button, next_builtin, open_attempt, week_place};
+use crate::platform::browser::speech::sentences;
 use crate::platform::browser::use_sliced_memo;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::next_in_course;
 use crate::state::{AppAction, GalleryPage};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Announce, Icon, icon};
 
 /// The grader simulates at least this far past the playback position.
 const LOOK_AHEAD: Tick = 5 * SECOND;
@@ -122,7 +123,7 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let Some(forecast @ Forecast { grade, .. }) = forecast.as_deref().and_then(Option::as_ref)
     else {
         return html! {
-            <div role="status" class="task-status stack is-compact">{ tr!(sim, "Grading…") }</div>
+            <div class="task-status stack is-compact">{ tr!(sim, "Grading…") }</div>
         };
     };
     let student_actions = exercise.student_actions(&actions);
@@ -138,7 +139,7 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let counted_actions = if solved_at.is_some() { &grade.actions } else { student_actions };
     html! {
         <>
-            <div role="status" class="task-status stack is-compact">
+            <div class="task-status stack is-compact">
                 if let Some(solution) = &*best_solution {
                     { success_message(&sim, exercise, solution) }
                     { question_link(&sim, assignment) }
@@ -168,7 +169,10 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
                         move || shows_hint.set(!is_hint_shown)) }
                 }
             </div>
-            <p aria-live="polite">{ is_hint_shown.then_some(hint.as_str()) }</p>
+            <p>{ is_hint_shown.then_some(hint.as_str()) }</p>
+            if is_hint_shown {
+                <Announce text={hint.clone()} />
+            }
             if is_hint_shown && best_solution.is_none() {
                 { question_link(&sim, assignment) }
             }
@@ -241,8 +245,11 @@ fn success_message(sim: &SimulatorContext, exercise: &Exercise, solution: &Solut
         .authored_goal
         .best_action_count
         .filter(|best_count| usize::from(*best_count) < count);
+    let language = sim.language();
+    let text = sentences(&[&title.render(language), &exercise.authored_goal.explanation], language);
     html! {
         <>
+            <Announce {text} />
             <h3 class="is-met">{ icon(Icon::Check) }{ title.render(sim.language()) }</h3>
             <p>{ &exercise.authored_goal.explanation }</p>
             if let Some(best_count) = best_count {
@@ -319,8 +326,11 @@ fn unsolved_reason(
     };
     let (sim_for_retry, assignment, start) = (sim.clone(), assignment.clone(), exercise.start);
     let retry = move || open_attempt(&sim_for_retry, &assignment, &[], start);
+    let language = sim.language();
+    let text = sentences(&[&heading.render(language), details.as_deref().unwrap_or("")], language);
     Some(html! {
         <div class="attempt-notice tinted">
+            <Announce {text} />
             { icon(Icon::Warning) }
             <p>
                 <b>{ heading.render(sim.language()) }</b>{ " " }

@@ -15,8 +15,8 @@ mod thumbnail;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use quorate_core::{Compartment, Phrase, phrase, tr};
-use quorate_diagram::{GridCell, count_cells};
+use quorate_core::{Compartment, Phrase, Status, phrase, tr};
+use quorate_diagram::{GridCell, count_cells, with_mark_numbers};
 use quorate_player::{Mode, Session};
 use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
@@ -25,6 +25,7 @@ use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::cluster_view::{shows_toolbar, use_shortcuts};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::Tool;
+use crate::widgets::stand_in;
 use canvas::GridCanvas;
 pub(crate) use chart::SpreadChart;
 use input::GridInput;
@@ -73,6 +74,8 @@ pub(crate) fn GridView() -> Html {
     });
     use_shortcuts(&sim, &host);
 
+    let is_operable = sim.has_operable_views();
+    let selected = describe_selection(&sim);
     let is_main = sim.mode() != Mode::Lesson;
     let input = GridInput { sim: sim.clone(), host: host.clone(), canvas: grid, cut };
     let class =
@@ -82,17 +85,21 @@ pub(crate) fn GridView() -> Html {
             if is_main && shows_toolbar(&sim) {
                 <Deferred part={DeferredComponent::Toolbar} />
             }
-            <div {class} id="stage" ref={host} tabindex="0" role="application"
-                aria-label={tr!(sim, "Grid view")} aria-describedby="stage-help"
-                onclick={input.onclick()} oncontextmenu={input.oncontextmenu()}
+            <div {class} id="stage" ref={host} tabindex={is_operable.then_some("0")}
+                role={sim.view_role()} aria-label={accessible_name(&sim)}
+                aria-describedby={is_operable.then_some("grid-legend stage-help")}
+                aria-activedescendant={selected.as_ref().map(|(id, _)| id.clone())}
+                onclick={is_operable.then(|| input.onclick())}
+                oncontextmenu={input.oncontextmenu()}
                 onkeydown={input.onkeydown()} onpointerdown={input.onpointerdown()}
                 onpointermove={input.onpointermove()} onpointerup={input.onpointerup()}
                 onpointercancel={input.onpointercancel()}>
                 <canvas ref={canvas} aria-hidden="true" />
                 { overlay(&sim, &input.canvas.borrow(), *input.cut) }
                 { legend(&sim) }
+                <>{ for selected.clone().map(|(id, name)| stand_in(id, name)) }</>
             </div>
-            <p id="stage-help" class="visually-hidden">
+            <p id="stage-help" hidden=true>
                 { tr!(
                     sim,
                     "Each cell is a node. Use the arrow keys to move between cells, Enter to open \
@@ -105,6 +112,26 @@ pub(crate) fn GridView() -> Html {
             }
         </>
     }
+}
+
+fn accessible_name(sim: &SimulatorContext) -> String {
+    let name = tr!(sim, "Grid view").to_owned();
+    with_mark_numbers(name, &["cluster/grid".to_owned()], &sim.scene().highlights, sim.language())
+}
+
+/// A DOM ID and an accessible name for the selected cell.
+fn describe_selection(sim: &SimulatorContext) -> Option<(String, String)> {
+    let node = sim.selection().node().filter(|node| !node.is_client())?;
+    let state = sim.session.read(|session| {
+        let world = session.world();
+        if world.processes().get(node.index())?.status != Status::Up {
+            return Some(phrase!("down"));
+        }
+        let compartment = world.monitor()?.propagation()?.compartment(node);
+        Some(world.setup().protocol.epidemic()?.names[compartment as usize])
+    })?;
+    let name = tr!(sim, "Node {node}") + tr!(sim, ", " as clause) + sim.tr(state);
+    Some((format!("cell-{node}"), name))
 }
 
 /// Returns each cell state with its label and node count.
@@ -144,7 +171,7 @@ fn legend(sim: &SimulatorContext) -> Html {
             </li>
         }
     });
-    html! { <ul class="grid-legend wrap-row meta">{ for items }</ul> }
+    html! { <ul id="grid-legend" class="grid-legend wrap-row meta">{ for items }</ul> }
 }
 
 /// Renders the swatch and label for a cell state.

@@ -1,21 +1,20 @@
 //! The lesson bar below the strip, with a progress indicator and navigation buttons.
 
-use gloo::utils::document;
 use quorate_core::{Phrase, phrase, text, tr};
 use quorate_lesson::LessonPrompt;
 use quorate_player::{Command, Mode, Player, ShownStep};
-use web_sys::HtmlElement;
 use yew::{
     Callback, Html, MouseEvent, NodeRef, classes, component, hook, html, use_effect_with,
     use_node_ref,
 };
 
 use super::ending::{can_go_forward, finish, finish_label};
+use super::exit_lesson;
+use super::focus::use_lesson_focus;
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
 use super::undo::{UndoButtons, use_undo_keys};
-use super::{current_example, exit_lesson};
 use crate::platform::browser::{load_from_storage, save_to_storage};
 use crate::shortcuts::{LessonKey, Shortcut};
 use crate::simulator::citation::has_side_panel;
@@ -33,7 +32,7 @@ pub(crate) fn LessonBar() -> Html {
     use_lesson_keys(&sim);
     use_undo_keys(&sim);
     let step = sim.current_step();
-    use_continue_focus(&sim, step.as_ref(), &continue_button);
+    use_lesson_focus(&sim, step.as_ref(), &continue_button);
     use_save_completion(&sim, step.as_ref());
     if sim.app.presentation.display_mode == DisplayMode::Slide {
         return html! {
@@ -150,25 +149,6 @@ fn use_save_completion(sim: &SimulatorContext, step: Option<&ShownStep>) {
     });
 }
 
-/// Focuses the continue button at the opening and at each step, so that Space and Enter advance the
-/// lesson. Does nothing while the user is typing.
-#[hook]
-fn use_continue_focus(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button: &NodeRef) {
-    let position = step.map(|step| (step.triggered_step.index, step.is_prompting));
-    let is_opening = sim.player(Player::progress).0 == 0 && current_example(sim).is_some();
-    let takes_focus = !sim.app.presentation.is_embedded();
-    let continue_button = continue_button.clone();
-    use_effect_with((position, sim.session.clone()), move |(position, _)| {
-        if (position.is_some() || is_opening)
-            && takes_focus
-            && !is_editing_field()
-            && let Some(button) = continue_button.cast::<HtmlElement>()
-        {
-            let _ = button.focus();
-        }
-    });
-}
-
 /// Returns the label of the continue button.
 fn continue_label(sim: &SimulatorContext, step: &ShownStep) -> &'static Phrase<0> {
     match step.prompt() {
@@ -233,14 +213,6 @@ fn return_bar(sim: &SimulatorContext) -> Html {
         };
     }
     Html::default()
-}
-
-/// Returns true if a form field has focus.
-fn is_editing_field() -> bool {
-    let focused = document().active_element();
-    focused.is_some_and(|element| {
-        ["INPUT", "TEXTAREA", "SELECT"].contains(&element.tag_name().as_str())
-    })
 }
 
 fn on_click(sim: &SimulatorContext, act: fn(&SimulatorContext)) -> Callback<MouseEvent> {

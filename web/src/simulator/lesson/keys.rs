@@ -17,7 +17,7 @@ use crate::state::{AppAction, Selection, Tool};
 
 /// A CSS selector for the elements that handle Space, arrow keys or digits themselves.
 const INTERACTIVE: &str = "input, textarea, select, button, a, summary, dialog, [role=menu], \
-                    [role=slider], [role=application], [tabindex='0']";
+                    [role=slider], [tabindex='0']";
 
 /// Listens for key presses on the document.
 #[hook]
@@ -37,7 +37,15 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     let is_within = |selector: &str| {
         target.as_ref().is_some_and(|it| it.closest(selector).ok().flatten().is_some())
     };
-    let is_key_available = !is_within(INTERACTIVE) || is_within(".story-nav, .story-strip:focus");
+    let is_on_text = is_within(".story-strip:focus, #story-title:focus");
+    let is_key_available = !is_within(INTERACTIVE) || is_within(".story-nav") || is_on_text;
+    // A question takes the focus from the continue button, whose keys must keep working.
+    if is_within("h2#story-title")
+        && matches!(event.key().as_str(), "Enter" | " ")
+        && browser::click(".story-continue")
+    {
+        return true;
+    }
     // An open dialog handles all key presses, even if its focused element has been removed.
     if browser::has_element("dialog[open]") || sim.app.presentation.leaves_to_host(&event.key()) {
         return false;
@@ -68,7 +76,7 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         LessonKey::Next if is_key_available => go_forward(sim),
         LessonKey::Back if is_key_available => sim.send(Command::Back),
         // A focused button handles Space itself.
-        LessonKey::Continue if !is_within(INTERACTIVE) || is_within(".story-strip:focus") => {
+        LessonKey::Continue if !is_within(INTERACTIVE) || is_on_text => {
             go_forward(sim);
         }
         LessonKey::Exit if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),

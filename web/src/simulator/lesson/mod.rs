@@ -9,6 +9,7 @@
 mod backup;
 mod bar;
 mod ending;
+mod focus;
 mod keys;
 mod links;
 mod picture;
@@ -17,6 +18,7 @@ mod presentation;
 mod progress;
 mod progress_file;
 mod question;
+mod speech;
 mod stage;
 mod strip;
 mod takeaway;

@@ -103,8 +103,8 @@ fn draw(
         on_place.emit(ClusterPlace { area, scale: picture.scale * zoom });
         let all = if picture.is_tabbed { picture.tabs } else { Vec::new() };
         on_tabs.emit(Tabs { all, active: picture.active_tab });
-        let LessonPicture { shape, targets, description, expiry, .. } = picture;
-        Drawing { shape, targets, description, expiry }
+        let LessonPicture { shape, targets, description, structure, expiry, .. } = picture;
+        Drawing { shape, targets, description, structure, expiry }
     })
 }
 

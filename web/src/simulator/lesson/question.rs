@@ -9,10 +9,11 @@ use yew::{Callback, Html, MouseEvent, classes, html};
 
 use super::answer;
 use super::strip::strip_heading;
+use crate::platform::browser::speech::sentences;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::cluster_view::shows_toolbar;
 use crate::simulator::context::SimulatorContext;
-use crate::widgets::{Icon, icon, marked_text};
+use crate::widgets::{Announce, Icon, icon, marked_text};
 
 /// Renders the strip's head and body for a prediction with its choices, or for a task.
 pub(super) fn prompt_parts(sim: &SimulatorContext, prompt: &LessonPrompt) -> (Html, Html) {
@@ -98,31 +99,61 @@ fn choices(
     html! { <ol {class}>{ for buttons }</ol> }
 }
 
-/// Renders the selected answer with its explanation, and the correct answer if that differs.
+/// One part of the feedback on an answer.
+struct Verdict<'a> {
+    class: &'static str,
+    /// A choice, and whether it is correct.
+    claim: String,
+    explanation: &'a str,
+}
+
+/// The selected answer with its explanation, and the correct answer if that differs.
 /// `explains_both` is false where the step's text is about to explain the correct one.
+fn verdicts<'a>(
+    sim: &SimulatorContext,
+    question: &'a Question,
+    selected: Option<usize>,
+    explains_both: bool,
+) -> Vec<Verdict<'a>> {
+    let verdict = |class, label, choice: &'a Choice, explains: bool| Verdict {
+        class,
+        claim: [sim.tr(label), choice.text.as_str(sim.language())].concat(),
+        explanation: if explains { choice.explanation.as_str(sim.language()) } else { "" },
+    };
+    let selected = selected.and_then(|index| question.choices.get(index));
+    if let Some(choice) = selected.filter(|choice| choice.is_correct) {
+        return vec![verdict("is-true", phrase!("Correct: "), choice, true)];
+    }
+    let wrong = selected.map(|choice| verdict("is-false", phrase!("Incorrect: "), choice, true));
+    let explains = explains_both || wrong.is_none();
+    let correct = question.choices.iter().find(|choice| choice.is_correct);
+    let correct = correct.map(|it| verdict("", phrase!("Answer: " as lesson), it, explains));
+    wrong.into_iter().chain(correct).collect()
+}
+
 fn feedback(
     sim: &SimulatorContext,
     question: &Question,
     selected: Option<usize>,
     explains_both: bool,
 ) -> Html {
-    let verdict = |class: &'static str, label, choice: &Choice, explains: bool| {
-        html! {
-            <>
-                <b {class}>{ " " }{ sim.tr(label) }{ choice.text.as_str(sim.language()) }{ " " }</b>
-                { explains.then(|| choice.explanation.as_str(sim.language())) }
-            </>
-        }
-    };
-    let selected = selected.and_then(|index| question.choices.get(index));
-    if let Some(choice) = selected.filter(|choice| choice.is_correct) {
-        return verdict("is-true", phrase!("Correct: "), choice, true);
-    }
-    let wrong = selected.map(|choice| verdict("is-false", phrase!("Incorrect: "), choice, true));
-    let explains = explains_both || wrong.is_none();
-    let correct = question.choices.iter().find(|choice| choice.is_correct);
-    let correct = correct.map(|it| verdict("", phrase!("Answer: " as lesson), it, explains));
-    html! { <>{ wrong }{ correct }</> }
+    let parts = verdicts(sim, question, selected, explains_both).into_iter().map(|verdict| {
+        let Verdict { class, claim, explanation } = verdict;
+        html! { <><b {class}>{ " " }{ claim }{ " " }</b>{ explanation }</> }
+    });
+    parts.collect()
+}
+
+/// The feedback on an answer, as sentences.
+pub(super) fn spoken_feedback(
+    sim: &SimulatorContext,
+    question: &Question,
+    selected: Option<usize>,
+    explains_both: bool,
+) -> String {
+    let verdicts = verdicts(sim, question, selected, explains_both);
+    let parts = verdicts.iter().flat_map(|verdict| [verdict.claim.as_str(), verdict.explanation]);
+    sentences(&parts.collect::<Vec<_>>(), sim.language())
 }
 
 /// Renders a question that is answered on the spot.
@@ -137,8 +168,9 @@ pub(crate) fn question_with_feedback(
         <div class="written-question" role="group" aria-label={text.to_owned()}>
             <p><strong>{ text }</strong></p>
             { choices(sim, question, selected, on_select) }
-            <div role="status">
+            <div>
                 if selected.is_some() || sim.player(Player::is_revealed) {
+                    <Announce text={spoken_feedback(sim, question, selected, true)} />
                     <p class="story-outcome">{ feedback(sim, question, selected, true) }</p>
                 }
             </div>
@@ -146,11 +178,19 @@ pub(crate) fn question_with_feedback(
     }
 }
 
-/// Renders the outcome of the prediction that preceded a step.
-pub(super) fn prediction_feedback(sim: &SimulatorContext, shown: &ShownStep) -> Option<Html> {
+/// The prediction that preceded a step, if the step gives its outcome.
+pub(super) fn settled_prediction<'a>(
+    sim: &SimulatorContext,
+    shown: &'a ShownStep,
+) -> Option<&'a Question> {
     // An answer alone would read as a claim. A presenter has already revealed it.
     let is_due = shown.user_answer.is_some() || shown.was_asked && !sim.is_presenting();
-    let question = shown.step().prediction().filter(|_| is_due)?;
+    shown.step().prediction().filter(|_| is_due)
+}
+
+/// Renders the outcome of the prediction that preceded a step.
+pub(super) fn prediction_feedback(sim: &SimulatorContext, shown: &ShownStep) -> Option<Html> {
+    let question = settled_prediction(sim, shown)?;
     Some(html! {
         <p class="story-outcome">
             <span class="story-question faint">{ question.text.as_str(sim.language()) }</span>

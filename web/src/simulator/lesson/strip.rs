@@ -12,16 +12,18 @@ use yew::{Html, classes, component, html, use_effect_with, use_node_ref, use_sta
 use super::current_example;
 use super::links::back_link;
 use super::question::{prediction_feedback, prompt_parts};
+use super::speech::use_lesson_speech;
 use super::takeaway::summary;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::citation::step_link;
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::widgets::{Icon, icon, step_text};
+use crate::widgets::{Announce, Icon, icon, step_text};
 
 /// Shows the introduction, what to watch during motion, or the current step, question or task.
 #[component]
 pub(crate) fn LessonStrip() -> Html {
     let sim = use_simulator();
+    use_lesson_speech(&sim);
     let strip = use_node_ref();
     let current = sim.current_step();
     let (reached, _) = sim.player(Player::progress);
@@ -38,7 +40,7 @@ pub(crate) fn LessonStrip() -> Html {
     // The strip takes the focus so that a long text can be scrolled with the keyboard.
     html! {
         <section class={classes!("story-strip", class)} ref={strip} tabindex="0"
-            aria-label={tr!(sim, "Lesson")} aria-live="polite">
+            aria-label={tr!(sim, "Lesson")}>
             { content }
         </section>
     }
@@ -50,11 +52,11 @@ pub(crate) fn strip_parts(head: Html, body: Html) -> Html {
 }
 
 pub(crate) fn strip_heading(text: impl Into<Html>) -> Html {
-    html! { <h2 id="story-title">{ text.into() }</h2> }
+    html! { <h2 id="story-title" tabindex="-1">{ text.into() }</h2> }
 }
 
-/// Renders the title and the introduction.
-fn opening(sim: &SimulatorContext) -> Html {
+/// The title and the introduction.
+pub(super) fn opening_text(sim: &SimulatorContext) -> [String; 2] {
     let example = current_example(sim);
     let title = example
         .map(|example| example.title.as_str(sim.language()).to_owned())
@@ -63,6 +65,11 @@ fn opening(sim: &SimulatorContext) -> Html {
     let lesson = sim.player(Player::lesson);
     let text = lesson.as_ref().and_then(|it| it.content().summary.optional(sim.language()));
     let text = text.unwrap_or(tr!(sim, "Follow the messages until the next step."));
+    [title, text.to_owned()]
+}
+
+fn opening(sim: &SimulatorContext) -> Html {
+    let [title, text] = opening_text(sim);
     let body = html! {
         <>
             <p class="story-text">{ text }</p>
@@ -76,13 +83,20 @@ fn opening(sim: &SimulatorContext) -> Html {
 
 /// Keeps the introduction until the user first continues, if it had no screen of its own: the
 /// lesson starts with a prompt, plays by itself, or is a teacher's and was shared at step 1.
-fn introduction(sim: &SimulatorContext, current: &ShownStep) -> Option<Html> {
+pub(super) fn introduction_text<'a>(
+    sim: &SimulatorContext,
+    current: &'a ShownStep,
+) -> Option<&'a str> {
     let had_no_screen = match sim.app.source()?.step_number() {
         None => current.is_prompting || current.prompt().is_none() && sim.app.autoplays(),
         Some(number) => number == 1 && current.lesson.content().name.is_none(),
     };
     let is_shown = current.triggered_step.index == 0 && had_no_screen && !sim.app.route.is_course();
-    let text = current.lesson.content().summary.optional(sim.language()).filter(|_| is_shown)?;
+    current.lesson.content().summary.optional(sim.language()).filter(|_| is_shown)
+}
+
+fn introduction(sim: &SimulatorContext, current: &ShownStep) -> Option<Html> {
+    let text = introduction_text(sim, current)?;
     Some(html! {
         <p class="story-introduction">
             <b>{ tr!(sim, "In this lesson") }</b>{ " " }{ text }
@@ -99,7 +113,7 @@ fn moving(sim: &SimulatorContext) -> Html {
     )
 }
 
-fn watch(sim: &SimulatorContext) -> Option<String> {
+pub(super) fn watch(sim: &SimulatorContext) -> Option<String> {
     let lesson = sim.player(Player::lesson)?;
     lesson.step(sim.player(Player::progress).0)?.watch.optional(sim.language()).map(str::to_owned)
 }
@@ -172,6 +186,7 @@ fn Step() -> Html {
     let body = html! {
         <>
             if let Some(details) = details {
+                <Announce text={details.to_owned()} />
                 <p class="story-explanation">{ details }</p>
             } else {
                 { introduction(&sim, &current) }
@@ -197,10 +212,7 @@ fn Step() -> Html {
 /// lesson bar undoes the action.
 fn blocked_notice(sim: &SimulatorContext, obstacle: &Blocker, next: &LessonStep) -> Html {
     let meta = sim.session.read(Session::meta);
-    let next = match next.heading.optional(sim.language()) {
-        Some(next) => tr!(sim, "After this action, the step “{next}” is unreachable."),
-        None => tr!(sim, "After this action, the end of the lesson is unreachable.").to_owned(),
-    };
+    let next = unreachable_text(sim, next);
     let body = html! {
         <>
             if let Some(action) = obstacle.action.as_ref().map(|it| describe_action(it, meta)) {
@@ -212,9 +224,16 @@ fn blocked_notice(sim: &SimulatorContext, obstacle: &Blocker, next: &LessonStep)
     strip_parts(strip_heading(tr!(sim, "The lesson cannot continue")), body)
 }
 
+pub(super) fn unreachable_text(sim: &SimulatorContext, next: &LessonStep) -> String {
+    match next.heading.optional(sim.language()) {
+        Some(next) => tr!(sim, "After this action, the step “{next}” is unreachable."),
+        None => tr!(sim, "After this action, the end of the lesson is unreachable.").to_owned(),
+    }
+}
+
 /// In a lesson about a real-world incident, returns a label that indicates whether the step
 /// describes the buggy run or the fixed run.
-fn incident_run_label(sim: &SimulatorContext, current: &ShownStep) -> Option<String> {
+pub(super) fn incident_run_label(sim: &SimulatorContext, current: &ShownStep) -> Option<String> {
     sim.app.source()?.example().filter(|(group, _)| *group == CatalogExample::INCIDENT)?;
     let run = match current.triggered_step.side {
         RunSide::First => phrase!("With the bug"),

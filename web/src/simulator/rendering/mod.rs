@@ -53,8 +53,11 @@ struct DiagramKey {
 impl ClusterSvg {
     /// Creates an empty SVG. Returns `None` if the element cannot be created.
     pub(crate) fn new(id_prefix: &'static str) -> Option<Self> {
+        let root = ShapeElement::root(id_prefix)?;
+        // The nodes then belong directly to the view that contains the SVG.
+        root.element.set_attribute("role", "none").ok()?;
         Some(Self {
-            root: ShapeElement::root(id_prefix)?,
+            root,
             diagram: None,
             drawing: ClusterDrawing::default(),
             frame: Frame::default(),

@@ -2,15 +2,14 @@
 
 use std::cell::{Cell, RefCell};
 
-use quorate_core::{Argument, Text, phrase, text};
-use quorate_player::{Mode, OutcomeKind, Player};
-use yew::{Html, component, html, use_effect_with, use_memo, use_state_eq};
+use quorate_core::{Argument, Language, Text, text, tr};
+use quorate_player::{Mode, OutcomeKind, Player, Session};
+use yew::{Html, component, hook, html, use_effect_with, use_memo};
 
-use crate::platform::browser;
-use crate::simulator::context::use_simulator;
+use crate::platform::browser::{self, speech};
+use crate::session::SessionHandle;
+use crate::simulator::context::{SimulatorContext, use_simulator};
 
-/// Maximum number of lines in the log.
-const LINES_MAX: usize = 8;
 /// The minimum wall-clock time between announcements, so that a screen reader can finish each one.
 const INTERVAL_MS: f64 = 2_000.0;
 
@@ -26,32 +25,39 @@ struct AnnouncerState {
     /// The kind of the warning that accompanies the sentences. It is announced only once.
     warning: Cell<Option<OutcomeKind>>,
     announced_at_ms: Cell<f64>,
-    /// The total number of lines announced, used to generate unique keys.
-    count: Cell<usize>,
-    lines: RefCell<Vec<(usize, String)>>,
+    latest_line: RefCell<String>,
 }
 
-/// A visually hidden log of the sentences that the page shows. At a constant speed, it skips those
-/// that come too fast. When playback pauses without a new sentence, it announces the time.
+/// The live region through which the page speaks, and the narration of its runs. The region has no
+/// name, because Orca would repeat it before every sentence.
 #[component]
 pub(crate) fn Announcer() -> Html {
     let sim = use_simulator();
+    use_narration(&sim, Some(sim.session.clone()));
+    use_narration(&sim, sim.session.other_session());
+    html! {
+        <div id={speech::ANNOUNCER_ID} class="visually-hidden" role="log" aria-live="polite" />
+    }
+}
+
+/// Announces the sentences that the page shows for a run. At a constant speed, it skips those that
+/// come too fast. When playback pauses without a new sentence, it announces the time.
+#[hook]
+fn use_narration(sim: &SimulatorContext, session: Option<SessionHandle>) {
     let language = sim.language();
     let announcer_state = use_memo((), |()| AnnouncerState::default());
-    let lines = use_state_eq(Vec::new);
-    let (setter, speed) = (lines.setter(), sim.player(Player::pace).speed());
-    let deps = (sim.now, sim.is_playing(), sim.session.clone());
-    use_effect_with(deps, move |(now, playing, session)| {
+    let speed = sim.player(Player::pace).speed();
+    // A lesson announces its own text.
+    let session = session.filter(|session| session.mode() != Mode::Lesson);
+    use_effect_with((sim.now, sim.is_playing(), session), move |(now, playing, session)| {
+        let Some(session) = session else { return };
         let now_ms = browser::now_ms();
         let has_rested = now_ms - announcer_state.announced_at_ms.get() >= INTERVAL_MS;
         if *playing && speed.is_some_and(|speed| speed.is_fast() || !has_rested) {
             return;
         }
         let events = session.read(|session| session.world().events());
-        // A lesson's strip announces its own text.
-        let sentence = session.read(|it| {
-            if session.mode() == Mode::Lesson { None } else { it.narration(*playing).pop() }
-        });
+        let sentence = session.read(|it| it.narration(*playing).pop());
         // Playback must announce every sentence, but a seek only what is true where it ends.
         let sentence = sentence.filter(|line| *playing || !line.is_past);
         let key = sentence.as_ref().map(|line| (line.event, line.text));
@@ -72,7 +78,7 @@ pub(crate) fn Announcer() -> Html {
                 let mut line = line.render(language);
                 if let Some(outcome) = outcome {
                     announced.push(outcome.kind);
-                    line = format!("{line}\n{}", outcome.sentence(language));
+                    line = speech::sentences(&[&line, &outcome.sentence(language)], language);
                 }
                 line
             }
@@ -89,21 +95,24 @@ pub(crate) fn Announcer() -> Html {
         };
         announcer_state.events.set(events);
         announcer_state.announced_at_ms.set(now_ms);
-        announcer_state.count.set(announcer_state.count.get() + 1);
-        let mut lines = announcer_state.lines.borrow_mut();
-        lines.push((announcer_state.count.get(), line));
-        let excess = lines.len().saturating_sub(LINES_MAX);
-        lines.drain(..excess);
-        setter.set(lines.clone());
+        say(&line, session, &mut announcer_state.latest_line.borrow_mut(), language);
     });
-    html! {
-        <div
-            class="visually-hidden"
-            role="log"
-            aria-live="polite"
-            aria-label={sim.accessible_name(phrase!("Log of important events"))}
-        >
-            { for lines.iter().map(|(key, line)| html! { <p key={*key}>{ line }</p> }) }
-        </div>
+}
+
+fn say(line: &str, session: &SessionHandle, latest: &mut String, language: Language) {
+    let is_seek = session.player(|player| !player.is_playing() && !player.was_guided_here());
+    if is_seek {
+        // Of several quick seeks, only the last one matters.
+        speech::withdraw(latest);
+        // The space-time diagram names the event that the user has moved to.
+        if browser::has_element(".space-time-host[aria-activedescendant]:focus") {
+            return;
+        }
     }
+    *latest = speech::sentences(&[line], language);
+    if session.player(Player::is_comparison) {
+        let protocol = session.read(Session::meta).title.as_str(language);
+        *latest = [protocol, tr!(language, ": "), latest].concat();
+    }
+    speech::announce(latest);
 }

@@ -21,7 +21,7 @@ use crate::simulator::cluster_view::{
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::panels::CheckBadge;
 use crate::state::{AppAction, MenuTarget, Notice, Panel, Route, Side, Tool};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Announce, Icon, icon};
 pub(crate) use commands::CommandBar;
 
 /// The gap between a button and its menu, in pixels.
@@ -303,7 +303,8 @@ fn PartitionTools() -> Html {
         })
     };
     html! {
-        <span class="marked wrap-row" role="status">
+        <span class="marked wrap-row">
+            <Announce text={count.clone()} />
             <span class="marked-count">{ count }</span>
             <button type="button" class="button tool is-primary" id="partition-marked"
                 onclick={cut}>

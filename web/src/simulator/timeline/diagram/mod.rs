@@ -21,8 +21,10 @@ use yew::{
 use crate::platform::browser::use_element_size;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::event_text::timed_event_text;
+use crate::simulator::rendering::id_prefix;
 use crate::state::{AppAction, Selection, Side};
-use crate::widgets::Picture;
+use crate::widgets::{Picture, stand_in};
 pub(crate) use clocks::Clocks;
 use pointer::PointerInput;
 use window::{LENGTH_COMPARISON, LENGTH_INITIAL, Window};
@@ -58,6 +60,16 @@ impl DiagramView {
         if let Some(tick) = self.time_of(number) {
             window.set(window.panned_to(tick, sim.session.now().clock));
         }
+    }
+
+    /// A DOM ID and an accessible name for the selected event.
+    fn describe_selection(&self) -> Option<(String, String)> {
+        let number = self.selected_event()?;
+        let name = self.sim.session.read(|session| {
+            let event = session.timeline().window().find(number)?;
+            Some(timed_event_text(event, session.meta(), self.sim.language()))
+        })?;
+        Some((format!("{}space-time-event-{number}", id_prefix(self.sim.session.side())), name))
     }
 
     fn clear_selection(&self) {
@@ -137,6 +149,7 @@ fn Lanes(props: &LanesProps) -> Html {
     let shape = (*layout).as_ref().map(|diagram| diagram.shape().set("aria-hidden", "true"));
     let view = DiagramView { sim: sim.clone(), window: props.window.clone(), layout };
     let pointer = PointerInput { view: view.clone(), host: host.clone(), drag };
+    let selected = view.describe_selection();
     let has_clocks = sim.app.presentation.clocks.is_some();
     let class = classes!(sim.session.read(diagram_class), has_clocks.then_some("has-clocks"));
     html! {
@@ -153,7 +166,8 @@ fn Lanes(props: &LanesProps) -> Html {
                     "Each row is a node, and time runs from left to right. Diagonal lines are \
                      messages.",
                 )}
-                role="application"
+                role="toolbar"
+                aria-activedescendant={selected.as_ref().map(|(id, _)| id.clone())}
                 tabindex="0"
                 aria-label={tr!(
                     sim,
@@ -166,6 +180,7 @@ fn Lanes(props: &LanesProps) -> Html {
                 if let Some(shape) = shape {
                     <Picture {shape} />
                 }
+                <>{ for selected.clone().map(|(id, name)| stand_in(id, name)) }</>
             </div>
             if has_clocks {
                 <ContextProvider<DiagramView> context={view}>
