@@ -7,8 +7,8 @@ use crate::page::{Key, Page, PageBuilder};
 const CRASHED_LEADER: &str = "#/lab?s=1.raft.n5.x7.w0~2000.crash.L~2000.end&speed=guided-2";
 
 fn wait_for_sentence(page: &Page, text: &str) {
-    for list in [".sentences", "[role=log]"] {
-        let latest = format!("document.querySelector('{list} > :last-child')?.textContent");
+    for css in [".sentences > :last-child", "#announcer"] {
+        let latest = format!("document.querySelector('{css}')?.textContent");
         page.wait_until(text, &format!("return {latest}?.includes('{text}')"));
     }
 }

@@ -103,7 +103,6 @@ const ROLES: &[&str] = &[
     "checkbox",
     "navigation",
     "complementary",
-    "log",
 ];
 
 #[test]

@@ -8,10 +8,15 @@ use crate::page::{Key, Page, PageBuilder};
 use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 impl Page {
-    /// The latest announcements, oldest first.
+    /// The announcements since the first call, starting with the one that was then current.
     fn speech(&self) -> Vec<String> {
-        let script =
-            "return [...document.querySelectorAll('[role=log] > p')].map((it) => it.textContent)";
+        let script = "const region = document.querySelector('#announcer[aria-live=polite]');
+            if (region && !region.spoken) {
+                region.spoken = [region.textContent];
+                new MutationObserver(() => region.spoken.push(region.textContent))
+                    .observe(region, { subtree: true, childList: true, characterData: true });
+            }
+            return region?.spoken ?? []";
         serde_json::from_value(self.evaluate(script)).expect("a list of strings")
     }
 
@@ -82,7 +87,7 @@ fn a_figure_can_be_read_and_is_silent_until_it_is_used() {
     let page = PageBuilder::new(&format!("{options}{}", run_fragment(IDLE_CLUSTER))).open();
     page.find_by_prefix("rowheader", "E");
     page.find("StaticText", "B, leader");
-    assert!(page.names("log").is_empty() && page.names("toolbar").is_empty());
+    assert!(page.speech().is_empty() && page.names("toolbar").is_empty());
     page.assert_accessible();
     page.find("button", "Crash leader").click();
     page.wait_for_speech("term 2");

@@ -1,7 +1,8 @@
 //! The queue of the page's one announcer, a live region that screen readers speak.
 //!
 //! A change of focus interrupts speech, and Orca keeps only the first of several changes in quick
-//! succession. So the queue waits for the page to settle, and then adds one plain paragraph.
+//! succession. So the queue waits for the page to settle, and then sets one plain text. A child
+//! element would raise a second event, and could be spoken twice.
 
 use std::cell::RefCell;
 
@@ -15,7 +16,6 @@ pub(crate) const ANNOUNCER_ID: &str = "announcer";
 const SETTLE_MS: u32 = 400;
 /// With more waiting announcements, a new one no longer postpones them.
 const POSTPONED_MAX: usize = 3;
-const PARAGRAPHS_MAX: u32 = 8;
 
 #[derive(Default)]
 struct Queue {
@@ -46,19 +46,15 @@ pub(crate) fn withdraw(text: &str) {
 }
 
 fn speak() {
-    let text = QUEUE.with_borrow_mut(|queue| std::mem::take(&mut queue.texts)).join(" ");
+    let mut text = QUEUE.with_borrow_mut(|queue| std::mem::take(&mut queue.texts)).join(" ");
     if !text.is_empty()
         && let Some(region) = document().get_element_by_id(ANNOUNCER_ID)
-        && let Ok(paragraph) = document().create_element("p")
     {
-        paragraph.set_text_content(Some(&text));
-        // Appending a new element cannot fail.
-        let _ = region.append_child(&paragraph);
-        if region.child_element_count() > PARAGRAPHS_MAX
-            && let Some(oldest) = region.first_element_child()
-        {
-            oldest.remove();
+        // A repeated text must still change the region.
+        if region.text_content().as_ref() == Some(&text) {
+            text.push('\u{a0}');
         }
+        region.set_text_content(Some(&text));
     }
 }
 

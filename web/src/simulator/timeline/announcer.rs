@@ -36,7 +36,8 @@ pub(crate) fn Announcer() -> Html {
     use_narration(&sim, Some(sim.session.clone()));
     use_narration(&sim, sim.session.other_session());
     html! {
-        <div id={speech::ANNOUNCER_ID} class="visually-hidden" role="log" aria-live="polite" />
+        <div id={speech::ANNOUNCER_ID} class="visually-hidden" aria-live="polite"
+            aria-atomic="true" />
     }
 }
 
