@@ -74,7 +74,7 @@ fn a_lesson_speaks_its_step_question_and_verdict_once_and_in_order() {
 fn a_lesson_has_a_table_with_headers_and_highlights() {
     let page = PageBuilder::new("#/lab?preset=raft/figure-7&stop=1").open();
     page.find_by_prefix("rowheader", "G");
-    page.find("columnheader", "12");
+    assert!(page.names("columnheader").iter().any(|header| header.contains("12")));
     page.find("heading", &page.names("table")[0]);
     page.find_by_prefix("StaticText", "Highlight 1: ");
     assert!(page.names("cell").iter().any(|cell| cell.contains(", highlight ")));

@@ -1,7 +1,7 @@
 //! Checks the tables, lists and names that screen readers get instead of a picture.
 
 use quorate_catalog::{PROTOCOLS, diagrams};
-use quorate_conformance::diagrams::{draw_with, find_all, highlight, picture_with};
+use quorate_conformance::diagrams::{draw_with, highlight};
 use quorate_core::Language::English;
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_diagram::{LessonPicture, LessonPictureOptions, ProtocolDiagramOptions};
@@ -19,12 +19,19 @@ fn raft(
     let staging = Staging { panels, hidden, ..Staging::default() };
     let highlights = &[highlight(marked)];
     let options = LessonPictureOptions { staging, highlights, ..Default::default() };
-    picture_with(diagrams("raft"), &play(RAFT), options)
+    LessonPicture::new(diagrams("raft"), &play(RAFT), options)
 }
 
 fn node_names(picture: &LessonPicture, class: &str) -> Vec<String> {
-    let nodes = find_all(&picture.shape, class);
-    nodes.iter().filter_map(|node| Some(node.attribute("aria-label")?.to_string())).collect()
+    let mut names = Vec::new();
+    let mut shapes = vec![&picture.shape];
+    while let Some(shape) = shapes.pop() {
+        if shape.class().split(' ').next() == Some(class) {
+            names.extend(shape.attribute("aria-label").map(ToString::to_string));
+        }
+        shapes.extend(shape.children().iter().rev());
+    }
+    names
 }
 
 #[test]
@@ -32,7 +39,7 @@ fn a_log_is_a_table_that_names_its_highlights() {
     let picture = raft(&["logs"], &[], "logs/B/2");
     let panel = picture.structure.read(&picture.description, English).remove(0);
     let row = |node| panel.rows.iter().find(|row| row[0].starts_with(node)).expect("a row");
-    assert_eq!(panel.rows[0][1..3], ["1", "2"]);
+    assert_eq!(panel.rows[0][1..3], ["index 1", "index 2"]);
     assert!(row('B')[2].contains('8') && row('B')[2].ends_with("highlight 1"), "{panel:?}");
     assert!(!row('A')[2].contains("highlight") && row('C')[2].starts_with("empty"), "{panel:?}");
     assert!(panel.introduction.iter().any(|line| line.starts_with("Highlight 1: B")));
