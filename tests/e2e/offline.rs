@@ -7,6 +7,7 @@ use std::{fs, io};
 use serde_json::json;
 use static_server::Outage;
 
+use crate::loading::delay_fetch;
 use crate::page::{Page, PageBuilder, dist_dir, target};
 
 const RUN: &str = "#/lab?s=1.zab.n3~500.end";
@@ -115,6 +116,26 @@ fn the_tab_that_fetched_an_update_works_offline() -> io::Result<()> {
     page.reload();
     page.find("heading", "Offline use");
     assert_eq!(build(), new_build);
+    Ok(())
+}
+
+#[test]
+fn a_returning_visitor_gets_a_still_after_a_redeploy() -> io::Result<()> {
+    let directory = target("site/redeployed-still");
+    deploy(&directory, 'a')?;
+    let builder = PageBuilder::new(RUN).with_site(directory.clone()).with_service_worker();
+    // The app cannot replace the still without this chunk.
+    let page = builder.with_script(&delay_fetch("_rest.wasm")).open();
+    page.wait_until("the claim", IS_CONTROLLED);
+
+    deploy(&directory, 'b')?;
+    fs::create_dir_all(directory.join("read/en"))?;
+    for file in ["read/styles.css", "read/en/faq.html"] {
+        fs::copy(dist_dir().join(file), directory.join(file))?;
+    }
+    page.navigate(&page.url().replace(RUN, "?lang=en#/gallery/faq"));
+    page.select("#still");
+    assert_eq!(page.evaluate(IS_CONTROLLED), true);
     Ok(())
 }
 

@@ -279,6 +279,10 @@
   // Downloads a page and its style sheet, and shows the element that `read` takes from the page.
   // `plain-pages.css` lays it out. Returns false if there is nothing to show.
   const showStill = async (still, signal, page, read) => {
+    // An app in the offline cache starts sooner than the page would arrive. After a redeploy, the
+    // previous build's worker still controls the page, but has none of this build's files.
+    const isControlled = origin !== "null" && navigator.serviceWorker?.controller;
+    if (isControlled && (await caches.match(resolveUrl(script)))) return false;
     const get = (name) => fetch(`read/${name}`, { signal, priority: "high" });
     const [content, rules] = await Promise.all([
       get(`${page}.html`).then(read),
@@ -434,8 +438,6 @@
 
   // Shows the still for the URL. The app loads without it, so errors are ignored.
   const startStill = (lesson) => {
-    // An app in the offline cache starts sooner than the page would arrive.
-    if (origin !== "null" && navigator.serviceWorker?.controller) return;
     stillLifetime.abort();
     stillLifetime = new AbortController();
     const text = findText();
