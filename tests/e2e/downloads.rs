@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use quorate_core::Language;
 use serde_json::json;
 
+use crate::budgets;
 use crate::page::{Page, PageBuilder};
 
 /// A blank page, used to set up throttling before the app loads.
@@ -20,48 +21,58 @@ struct Link {
     picture: &'static str,
     /// The chunks and texts that it needs. `cargo xtask size` adds up the same files.
     files: &'static str,
-    budget_kb: u64,
+    budget_kb: usize,
 }
 
 const fn link(
     fragment: &'static str,
     picture: &'static str,
     files: &'static str,
-    budget_kb: u64,
+    budget_kb: usize,
 ) -> Link {
     Link { fragment, picture, files, budget_kb }
 }
 
 const LINKS: [Link; 9] = [
-    link("#/", NODE, "raft", 590),
-    link("#/lab?s=1.zab~500.end", NODE, "zab", 590),
-    link("#/lab?s=1.raft~500.end", DIAGRAM, "simulator diagrams raft", 1_230),
+    link("#/", NODE, "raft", budgets::MOTION),
+    link("#/lab?s=1.zab~500.end", NODE, "zab", budgets::MOTION),
+    link("#/lab?s=1.raft~500.end", DIAGRAM, "simulator diagrams raft", budgets::RUST),
     link(
         "#/lab?preset=raft/partition&stop=3",
         LESSON,
         "simulator diagrams raft raft_partition",
-        1_230,
+        budgets::RUST,
     ),
     link(
         "#/lab?preset=exercise/two-leaders",
         "main:has(.task h2) .stage .node",
         "simulator diagrams exercises raft",
-        1_260,
+        budgets::RUST + budgets::EXERCISE_ALLOWANCE,
     ),
     link(
         "#/lab?preset=vs/raft-zab&stop=1",
         LESSON,
         "simulator diagrams views raft zab vs_raft-zab",
-        1_320,
+        budgets::COMPARISON,
     ),
-    link("#/learn/one-server", LESSON, "simulator diagrams interpreter learn_one-server", 1_650),
+    link(
+        "#/learn/one-server",
+        LESSON,
+        "simulator diagrams interpreter learn_one-server",
+        budgets::RHAI,
+    ),
     link(
         "#/lab?preset=vector-clocks/basics&stop=2",
         LESSON,
         "simulator diagrams interpreter code_vector-clocks vector-clocks_basics",
-        1_650,
+        budgets::RHAI,
     ),
-    link("#/lab?s=1.chord~500.end", DIAGRAM, "simulator diagrams interpreter code_chord", 1_650),
+    link(
+        "#/lab?s=1.chord~500.end",
+        DIAGRAM,
+        "simulator diagrams interpreter code_chord",
+        budgets::RHAI,
+    ),
 ];
 
 /// Returns JavaScript that withholds every chunk and text except `files` and their translations,
@@ -105,7 +116,7 @@ fn each_kind_of_link_shows_its_picture_within_its_budget() {
         let page = PageBuilder::new(&url).with_script(&allow_only(link.files)).compressed().open();
         wait_for_picture(&page, link);
         let optional = if link.picture == NODE { "woff2|styles_" } else { "styles_(forms|rest)" };
-        let kilobytes = page.evaluate(&bytes(optional)).as_u64().expect("a number") / 1000;
+        let kilobytes = page.evaluate(&bytes(optional)).as_u64().expect("a number") as usize / 1000;
         println!("{kilobytes:>5} kB  {url}");
         assert!((300..=link.budget_kb).contains(&kilobytes), "{url}: {kilobytes} kB");
     }

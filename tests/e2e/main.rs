@@ -37,6 +37,9 @@ mod accuracy;
 mod algorithm;
 mod assignments;
 mod browser;
+#[expect(dead_code, reason = "only `cargo xtask size` checks the budgets of the pages")]
+#[path = "../../crates/tools/site-builder/src/budgets.rs"]
+mod budgets;
 mod builds;
 mod choice_prompt;
 mod clocks;

@@ -6,6 +6,7 @@
 
 mod archive;
 mod assemble;
+mod budgets;
 mod catalogs;
 mod issue_form;
 mod licenses;

@@ -1,4 +1,4 @@
-//! The download budgets: the gzipped kilobytes that each kind of link needs before its picture.
+//! Checks what each kind of link downloads before its picture against its budget.
 //!
 //! This adds up the files for every built-in link, and for every page in the header. A browser test
 //! checks that each of them does get by with those files. On slow 4G, every 10 kB adds 50 ms. A
@@ -20,30 +20,7 @@ use quorate_reference_html::manual::ManualPage;
 use crate::catalogs::MAIN;
 use crate::parts::{INTERPRETER, MULTILINGUAL, UiChunk, precedes};
 use crate::site::{INDEX, Site};
-use crate::texts;
-
-/// The home page or a shared run, until it moves.
-const MOTION_BUDGET: usize = 590;
-/// A lesson or run of a Rust protocol, until its diagrams show.
-const RUST_BUDGET: usize = 1_230;
-/// The same for a Rhai script.
-const RHAI_BUDGET: usize = 1_650;
-/// What an exercise may add to those two, because it downloads the text of every exercise.
-const EXERCISE_ALLOWANCE: usize = 30;
-/// Two protocols side by side.
-const COMPARISON_BUDGET: usize = 1_320;
-/// A page that lists lessons, comparisons, exercises or incidents.
-const LIST_BUDGET: usize = 1_200;
-/// The page from which assignments are opened.
-const ASSIGNMENT_BUDGET: usize = 2_650;
-/// The editor and the labs.
-const EDITOR_BUDGET: usize = 2_850;
-/// The list of bugs and the gradebook, which need every Rust protocol.
-const ALL_PROTOCOLS_BUDGET: usize = 3_750;
-/// The reference pages, the manual and the experiments.
-const REFERENCE_BUDGET: usize = 4_100;
-/// The search, which indexes every text in every language.
-const SEARCH_BUDGET: usize = 4_900;
+use crate::{budgets, texts};
 
 /// The link in the header that is not one of the [`SITE_SECTIONS`].
 const SEARCH: &str = "#/gallery/search";
@@ -70,10 +47,10 @@ impl Link {
             texts.extend(Entry::find(id).and_then(Entry::code));
         }
         let budget = match ui {
-            _ if chunks.contains(INTERPRETER) => RHAI_BUDGET,
-            [] => MOTION_BUDGET,
-            [UiChunk::Views] => COMPARISON_BUDGET,
-            _ => RUST_BUDGET,
+            _ if chunks.contains(INTERPRETER) => budgets::RHAI,
+            [] => budgets::MOTION,
+            [UiChunk::Views] => budgets::COMPARISON,
+            _ => budgets::RUST,
         };
         Self { kind, name: name.to_owned(), budget, chunks, texts }
     }
@@ -84,17 +61,17 @@ impl Link {
         let all = Vec::from_iter(PROTOCOLS.iter().map(|it| it.meta().id));
         let (budget, ui, protocols): (_, &[_], &[_]) = match href.trim_start_matches("#/") {
             "learn" | "gallery" | "gallery/incidents" | "gallery/exercises"
-            | "gallery/lectures" | "gallery/compare" => (LIST_BUDGET, &[Lists], &[]),
-            "assignment" => (ASSIGNMENT_BUDGET, &[Assignments], &[]),
-            "editor" | "editor/labs" => (EDITOR_BUDGET, &[Editor], &[INTERPRETER]),
-            "gallery/rules" => (ALL_PROTOCOLS_BUDGET, &[Catalog], &all),
-            "assignment/grade" => (ALL_PROTOCOLS_BUDGET, &[Assignments], &all),
+            | "gallery/lectures" | "gallery/compare" => (budgets::LIST, &[Lists], &[]),
+            "assignment" => (budgets::ASSIGNMENT, &[Assignments], &[]),
+            "editor" | "editor/labs" => (budgets::EDITOR, &[Editor], &[INTERPRETER]),
+            "gallery/rules" => (budgets::ALL_PROTOCOLS, &[Catalog], &all),
+            "assignment/grade" => (budgets::ALL_PROTOCOLS, &[Assignments], &all),
             "gallery/concepts"
             | "gallery/faq"
             | "gallery/table"
             | "gallery/manual/teaching"
-            | "experiment/" => (REFERENCE_BUDGET, &[Rest], &all),
-            "gallery/search" => (SEARCH_BUDGET, &[Rest], &all),
+            | "experiment/" => (budgets::REFERENCE, &[Rest], &all),
+            "gallery/search" => (budgets::SEARCH, &[Rest], &all),
             _ => return None,
         };
         let mut link = Self { budget, ..Self::new(href, "", ui, protocols) };
@@ -161,7 +138,7 @@ fn links() -> Result<Vec<Link>> {
     for exercise in exercises() {
         let link =
             Link::new("exercise", exercise.id, &[UiChunk::Exercises], &[exercise.protocol()]);
-        links.push(Link { budget: link.budget + EXERCISE_ALLOWANCE, ..link });
+        links.push(Link { budget: link.budget + budgets::EXERCISE_ALLOWANCE, ..link });
     }
     let pages = SITE_SECTIONS.iter().flat_map(|section| section.pages).map(|page| page.href);
     for href in pages.chain([SEARCH]) {

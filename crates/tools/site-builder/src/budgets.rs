@@ -1,0 +1,24 @@
+//! The download budgets, in gzipped kilobytes. The browser tests include this file too.
+
+/// The home page or a shared run, until it moves.
+pub(crate) const MOTION: usize = 590;
+/// A lesson or run of a Rust protocol, until its diagrams show.
+pub(crate) const RUST: usize = 1_230;
+/// The same for a Rhai script.
+pub(crate) const RHAI: usize = 1_650;
+/// What an exercise may add to those two, because it downloads the text of every exercise.
+pub(crate) const EXERCISE_ALLOWANCE: usize = 30;
+/// Two protocols side by side.
+pub(crate) const COMPARISON: usize = 1_320;
+/// A page that lists lessons, comparisons, exercises or incidents.
+pub(crate) const LIST: usize = 1_200;
+/// The page from which assignments are opened.
+pub(crate) const ASSIGNMENT: usize = 2_650;
+/// The editor and the labs.
+pub(crate) const EDITOR: usize = 2_850;
+/// The list of bugs and the gradebook, which need every Rust protocol.
+pub(crate) const ALL_PROTOCOLS: usize = 3_750;
+/// The reference pages, the manual and the experiments.
+pub(crate) const REFERENCE: usize = 4_100;
+/// The search, which indexes every text in every language.
+pub(crate) const SEARCH: usize = 4_900;
