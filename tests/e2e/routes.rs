@@ -6,7 +6,7 @@ use crate::downloads::{LESSON, allow_only};
 use crate::page::PageBuilder;
 
 const LISTS: &str = "simulator lists";
-const TOOLS: &str = "simulator diagrams views exercises controls tools";
+pub(crate) const TOOLS: &str = "simulator diagrams views exercises controls tools";
 /// Selects a page of text that has loaded. Its only controls are the tabs.
 const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([aria-current])";
 
@@ -14,7 +14,7 @@ const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([ari
 fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
     let protocols = PROTOCOLS.iter().map(|protocol| protocol.meta().id.replace('-', "_"));
     let protocols = Vec::from_iter(protocols).join(" ");
-    let catalog = format!("{TOOLS} lists catalog {protocols}");
+    let catalog = format!("{TOOLS} panels authoring lists catalog {protocols}");
     let rest = format!("{catalog} rest texts");
     let editor = format!("{TOOLS} interpreter editor texts");
     match fragment.trim_start_matches("#/") {

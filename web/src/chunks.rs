@@ -137,6 +137,17 @@ components! {
         Part::Share => html! { <ShareButton /> },
         Part::ReportProblem => html! { <ReportProblem /> },
     }
+    Panels {
+        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
+        Part::VerifyPanel => html! { <VerifyPanel /> },
+        Part::Counterexample => html! { <CounterexamplePage /> },
+        Part::NewRunForm => html! { <NewRunForm /> },
+        Part::ScriptPanel => html! { <ScriptPanel /> },
+    }
+    Authoring {
+        Part::LessonEditor => html! { <LessonEditor /> },
+        Part::Handout => html! { <><HandoutButtons /><EditCopyButton /></> },
+    }
     Lists {
         Part::PageTitle => html! { <PageTitle /> },
         Part::CoursePage => html! { <CoursePage /> },
@@ -147,14 +158,7 @@ components! {
     Catalog {
         Part::FileDrop => html! { <FileDrop /> },
         Part::BugList => html! { <BugList /> },
-        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
-        Part::VerifyPanel => html! { <VerifyPanel /> },
-        Part::Counterexample => html! { <CounterexamplePage /> },
-        Part::NewRunForm => html! { <NewRunForm /> },
-        Part::ScriptPanel => html! { <ScriptPanel /> },
         Part::OpenForm => html! { <OpenForm /> },
-        Part::LessonEditor => html! { <LessonEditor /> },
-        Part::Handout => html! { <><HandoutButtons /><EditCopyButton /></> },
     }
     Rest {
         Part::Experiments => html! { <Experiments /> },
@@ -187,6 +191,8 @@ fn load(chunk: UiChunk) -> LoadingChunk {
             UiChunk::Exercises => enter!(exercises),
             UiChunk::Controls => enter!(controls),
             UiChunk::Tools => enter!(tools),
+            UiChunk::Panels => enter!(panels),
+            UiChunk::Authoring => enter!(authoring),
             UiChunk::Lists => enter!(lists),
             UiChunk::Previews => enter!(previews),
             UiChunk::Catalog => {
@@ -249,6 +255,16 @@ fn controls() -> Loaded {
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
 fn tools() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Tools as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(panels, fallible))]
+fn panels() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Panels as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(authoring, fallible))]
+fn authoring() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Authoring as usize }>, open_lesson, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(lists, fallible))]

@@ -15,8 +15,12 @@ pub(crate) enum UiChunk {
     /// The menus, the space-time diagram and the scripting API, which follow the picture. A
     /// figure's layout is here too, so that no other embed waits for it.
     Controls,
-    /// The remaining panels and dialogs.
+    /// The inspector, the dialogs, and the panels that every kind of run has.
     Tools,
+    /// The pseudocode, the checkers' forms, and the forms that start a new run.
+    Panels,
+    /// The lesson editor and the handouts.
+    Authoring,
     /// The pages that list lessons, exercises and incidents. They run no protocol.
     Lists,
     /// All Rust protocols, and the components that need them.
@@ -32,13 +36,15 @@ pub(crate) enum UiChunk {
 }
 
 impl UiChunk {
-    pub(crate) const ALL: [Self; 12] = [
+    pub(crate) const ALL: [Self; 14] = [
         Self::Simulator,
         Self::Diagrams,
         Self::Views,
         Self::Exercises,
         Self::Controls,
         Self::Tools,
+        Self::Panels,
+        Self::Authoring,
         Self::Lists,
         Self::Catalog,
         Self::Rest,
@@ -47,25 +53,30 @@ impl UiChunk {
         Self::Assignments,
     ];
 
-    /// The last chunk that this one depends on. It depends on all earlier ones too.
-    const fn after(self) -> Option<Self> {
-        Some(match self {
-            Self::Simulator => return None,
-            Self::Diagrams | Self::Lists => Self::Simulator,
-            Self::Views | Self::Exercises | Self::Controls | Self::Previews => Self::Diagrams,
-            Self::Tools => Self::Controls,
-            Self::Editor | Self::Assignments => Self::Tools,
-            Self::Catalog => Self::Lists,
-            Self::Rest => Self::Catalog,
-        })
+    /// The chunks that this one builds on directly. They precede it in [`Self::ALL`].
+    const fn dependencies(self) -> &'static [Self] {
+        match self {
+            Self::Simulator => &[],
+            Self::Diagrams | Self::Lists => &[Self::Simulator],
+            Self::Views | Self::Exercises | Self::Controls | Self::Previews => &[Self::Diagrams],
+            Self::Tools => &[Self::Views, Self::Exercises, Self::Controls],
+            Self::Panels | Self::Editor | Self::Assignments => &[Self::Tools],
+            Self::Authoring => &[Self::Panels],
+            Self::Catalog => &[Self::Lists, Self::Authoring],
+            Self::Rest => &[Self::Catalog],
+        }
     }
 
-    /// True if `other` is this chunk or one of its dependencies.
+    /// True if `other` is this chunk or one of its direct or indirect dependencies.
     pub(crate) const fn includes(self, other: Self) -> bool {
-        match self.after() {
-            Some(last) if other as usize <= last as usize => true,
-            _ => other as usize == self as usize,
+        let mut remaining = self.dependencies();
+        while let [dependency, rest @ ..] = remaining {
+            if dependency.includes(other) {
+                return true;
+            }
+            remaining = rest;
         }
+        other as usize == self as usize
     }
 
     /// The name of the chunk's split point and file.

@@ -132,7 +132,7 @@ impl Entry {
     }
 }
 
-fn rust_row(protocol: &str) -> Option<usize> {
+pub(crate) fn rust_row(protocol: &str) -> Option<usize> {
     rust::IDS.iter().position(|id| *id == protocol)
 }
 

@@ -56,8 +56,9 @@ pub const DEFAULT_LESSON: (&str, &str) = ("raft", "tour");
 /// The protocol shown at startup.
 pub static DEFAULT_PROTOCOL: &dyn AnyProtocol = PROTOCOLS[0];
 
-/// Looks up a protocol that needs no interpreter.
+/// Looks up a protocol that needs no interpreter. The production site finds only those that it has
+/// downloaded, so unlike [`PROTOCOLS`], this adds no protocol to the caller's chunk.
 #[must_use]
 pub fn find(id: &str) -> Option<&'static dyn AnyProtocol> {
-    PROTOCOLS.iter().copied().find(|protocol| protocol.meta().id == id)
+    Some(quorate_rust_protocols::loaded(entries::rust_row(id)?)?.protocol)
 }

@@ -12,6 +12,8 @@ pub(crate) const EXERCISE_ALLOWANCE: usize = 30;
 pub(crate) const COMPARISON: usize = 1_320;
 /// A page that lists lessons, comparisons, exercises or incidents.
 pub(crate) const LIST: usize = 1_200;
+/// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
+pub(crate) const PANELS: usize = 2_200;
 /// The page from which assignments are opened.
 pub(crate) const ASSIGNMENT: usize = 2_650;
 /// The editor and the labs.

@@ -50,6 +50,7 @@ impl Link {
             _ if chunks.contains(INTERPRETER) => budgets::RHAI,
             [] => budgets::MOTION,
             [UiChunk::Views] => budgets::COMPARISON,
+            [UiChunk::Panels] => budgets::PANELS,
             _ => budgets::RUST,
         };
         Self { kind, name: name.to_owned(), budget, chunks, texts }
@@ -122,6 +123,7 @@ fn links() -> Result<Vec<Link>> {
     for Entry { id, .. } in entries() {
         if quorate_catalog::find(id).is_some() {
             links.push(Link::new("motion", id, &[], &[id]));
+            links.push(Link::new("panels", id, &[UiChunk::Panels], &[id]));
         }
         links.push(Link::new("run", id, &[UiChunk::Diagrams], &[id]));
     }

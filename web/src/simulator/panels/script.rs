@@ -1,6 +1,5 @@
 //! The script panel, where the user can view the current run as a script, edit it and apply it.
 
-use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, phrase, tr};
 use quorate_player::{Command, Mode, Player};
 use quorate_scenario::{
@@ -223,7 +222,7 @@ impl Editor {
                 editor.apply();
             });
         }
-        match decode(&text, PROTOCOLS) {
+        match decode(&text, &[]) {
             Ok(Decoded { scenario, mut warnings }) => {
                 warnings.extend(scenario.warning_for_actions_after_end());
                 warnings.extend(scenario.warning_for_cluster_size());

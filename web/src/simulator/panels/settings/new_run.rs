@@ -1,6 +1,6 @@
 //! Settings that require a new run: protocol, cluster size, disk latency, workload and seed.
 
-use quorate_catalog::PROTOCOLS;
+use quorate_catalog::{Entry, entries, find};
 use quorate_core::meta::InitialValues;
 use quorate_core::{Key, Phrase, Service, Tick, phrase, text, tr};
 use quorate_player::{Session, initial_scenario, initial_setup};
@@ -14,8 +14,9 @@ use super::parameters::parameters;
 use super::{milliseconds_field, with_max, with_min};
 use crate::navigation;
 use crate::platform::browser;
+use crate::platform::needs::{Needs, use_needs};
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::widgets::{NumberField, SelectField, SubmitButton, Switch};
+use crate::widgets::{NumberField, SelectField, SubmitButton, Switch, loading_text};
 
 const DURATION_MAX_MS: u64 = 60_000;
 const TIMER_ERROR_MAX_US: u64 = 1_000_000;
@@ -48,10 +49,8 @@ impl Draft {
     /// Applies the pending changes to a setup.
     fn setup(&self, current: &Setup) -> Setup {
         let mut setup = *current;
-        let protocol =
-            PROTOCOLS.iter().find(|candidate| Some(candidate.meta().id) == self.protocol);
-        if let Some(protocol) = protocol {
-            setup = initial_setup(*protocol, current.seed);
+        if let Some(protocol) = self.protocol.and_then(find) {
+            setup = initial_setup(protocol, current.seed);
         }
         setup.nodes = self.nodes.unwrap_or(setup.nodes);
         setup.clients = self.clients.unwrap_or(setup.clients);
@@ -102,6 +101,7 @@ pub(crate) fn NewRunForm() -> Html {
     let sim = use_simulator();
     let handle = use_draft::<Draft>("new run".to_owned());
     let draft = handle.get();
+    let has_protocol = use_needs(draft.protocol.map(Needs::protocol));
     let (current, action_count, scenario) = sim.session.read(|session| {
         let action_count = session.timeline().branch().actions().len();
         (*session.world().setup(), action_count, draft.scenario(session))
@@ -128,49 +128,52 @@ pub(crate) fn NewRunForm() -> Html {
                 <small>{ tr!(sim, "applied when you start a new run") }</small>
             </h3>
             <form class="new-run flex-column">
-                { protocol(&sim, &setup, &handle) }
-                { cluster_size_fields(&sim, &setup, &handle) }
-                { fixed_parameters(&sim, &setup, &handle) }
-                { initial_values(&sim, &setup, &set_initial_value) }
-                { disk_and_workload(&sim, &setup, &handle) }
-                { timer_accuracy(&sim, &setup, &handle) }
-                { seed(&sim, &setup, &handle) }
-                <Switch label={tr!(sim, "Start with manual delivery")} on={scenario.setup.is_manual}
-                    onchange={handle.edit(|draft, on| draft.is_manual = Some(on))} />
-                if can_replay {
-                    <Switch label={repeat} on={replays_actions}
-                        onchange={handle.edit(|draft, on: bool| draft.discards_actions = !on)} />
+                { protocol(&sim, &handle) }
+                if has_protocol {
+                    { cluster_size_fields(&sim, &setup, &handle) }
+                    { fixed_parameters(&sim, &setup, &handle) }
+                    { initial_values(&sim, &setup, &set_initial_value) }
+                    { disk_and_workload(&sim, &setup, &handle) }
+                    { timer_accuracy(&sim, &setup, &handle) }
+                    { seed(&sim, &setup, &handle) }
+                    <Switch label={tr!(sim, "Start with manual delivery")}
+                        on={scenario.setup.is_manual}
+                        onchange={handle.edit(|draft, on| draft.is_manual = Some(on))} />
+                    if can_replay {
+                        <Switch label={repeat} on={replays_actions}
+                            onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
+                    }
+                    <div class="new-run-footer wrap-row">
+                        if let Some(error) = error {
+                            <p class="note is-error" role="alert">
+                                { tr!(sim, "Settings not applied. The run requires ") }
+                                { error.render(sim.language()) }
+                            </p>
+                        }
+                        <SubmitButton class="button is-primary" {onsubmit}>
+                            { tr!(sim, "Start new run") }
+                        </SubmitButton>
+                        if is_pending {
+                            <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
+                        }
+                    </div>
+                } else {
+                    { loading_text(sim.language()) }
                 }
-                <div class="new-run-footer wrap-row">
-                    if let Some(error) = error {
-                        <p class="note is-error" role="alert">
-                            { tr!(sim, "Settings not applied. The run requires ") }
-                            { error.render(sim.language()) }
-                        </p>
-                    }
-                    <SubmitButton class="button is-primary" {onsubmit}>
-                        { tr!(sim, "Start new run") }
-                    </SubmitButton>
-                    if is_pending {
-                        <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
-                    }
-                </div>
             </form>
         </section>
     }
 }
 
-fn protocol(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<Draft>) -> Html {
-    let current_protocol = sim.session.read(|session| session.world().setup().protocol);
-    let custom = current_protocol.source().map(|_| &current_protocol);
-    let options = custom.into_iter().chain(PROTOCOLS).map(|protocol| {
-        let meta = protocol.meta();
-        (meta.id.to_owned(), sim.tr(meta.title).to_owned())
-    });
-    let current = current_protocol.meta().id;
+fn protocol(sim: &SimulatorContext, draft: &DraftHandle<Draft>) -> Html {
+    let running = sim.session.read(|session| session.world().setup().protocol);
+    let current = running.meta().id;
+    let custom = running.source().map(|_| (current, running.meta().title));
+    let builtin = entries().filter(|entry| entry.code().is_none());
+    let options = custom.into_iter().chain(builtin.map(|entry| (entry.id, entry.title())));
+    let options = options.map(|(id, title)| (id.to_owned(), sim.tr(title).to_owned()));
     let onchange = draft.edit(move |draft, id: String| {
-        let candidate =
-            PROTOCOLS.iter().map(|protocol| protocol.meta().id).find(|candidate| *candidate == id);
+        let candidate = Entry::find(&id).map(|entry| entry.id);
         *draft = Draft {
             protocol: candidate.filter(|candidate| *candidate != current),
             ..Draft::default()
@@ -178,7 +181,7 @@ fn protocol(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<Draft>) -
     });
     html! {
         <SelectField label={tr!(sim, "Protocol")} options={options.collect::<Vec<_>>()}
-            value={setup.protocol.meta().id} {onchange} />
+            value={draft.get().protocol.unwrap_or(current)} {onchange} />
     }
 }
 
