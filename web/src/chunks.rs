@@ -161,11 +161,13 @@ components! {
         Part::OpenForm => html! { <OpenForm /> },
     }
     Rest {
-        Part::Experiments => html! { <Experiments /> },
         Part::ReferencePage => html! { <ReferencePage /> },
         Part::SearchPage => html! { <SearchPage /> },
         Part::HistoryFile => html! { <HistoryDialog /> },
         Part::Help => html! { <Help /> },
+    }
+    Experiments {
+        Part::Experiments => html! { <Experiments /> },
     }
     Previews {
         Part::IncidentPage(id) => html! { <IncidentPage {id} /> },
@@ -194,6 +196,8 @@ fn load(chunk: UiChunk) -> LoadingChunk {
             UiChunk::Panels => enter!(panels),
             UiChunk::Authoring => enter!(authoring),
             UiChunk::Lists => enter!(lists),
+            UiChunk::Experiments => enter!(experiments),
+            UiChunk::Jobs => enter!(jobs),
             UiChunk::Previews => enter!(previews),
             UiChunk::Catalog => {
                 // This also downloads every Rust protocol, which the catalog must then register.
@@ -279,8 +283,18 @@ fn catalog() -> Loaded {
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(rest, fallible))]
 fn rest() -> Loaded {
-    jobs::install();
     Ok(Chunk { render: render::<{ UiChunk::Rest as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(experiments, fallible))]
+fn experiments() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Experiments as usize }>, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(jobs, fallible))]
+fn jobs() -> Loaded {
+    jobs::install();
+    Ok(Chunk { render: render::<{ UiChunk::Jobs as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(previews, fallible))]

@@ -75,7 +75,7 @@ pub fn start() {
             }
         }),
         Some(scope) => spawn_local(async {
-            deferred::try_load(deferred::UiChunk::Rest).await;
+            deferred::try_load(deferred::UiChunk::Jobs).await;
             // A job reports its result in every language, because the user may switch later.
             languages::load_all().await;
             match jobs::entry_points() {

@@ -85,18 +85,19 @@ fn lab_entry_points() -> Result<LabEntryPoints, String> {
     LAB_ENTRY_POINTS.get().ok_or_else(|| "the guided labs are not loaded".to_owned())
 }
 
-/// What the request needs besides its UI chunk.
+/// What the request needs besides its UI chunk. The page that sends it has already loaded this.
 fn needs(request: &JobRequest) -> Needs {
     match request {
         JobRequest::RandomTest(RandomTestRequest { script, .. })
         | JobRequest::ModelCheck(ModelCheckRequest { script, .. }) => Needs::scenario(script),
-        JobRequest::Experiment(_) | JobRequest::LabTests(_) => Needs::default(),
+        JobRequest::Experiment(request) => Needs::experiment(&request.id),
+        JobRequest::LabTests(_) => Needs::default(),
     }
 }
 
 /// Returns the chunk that contains the request's job.
 const fn required_chunk(request: &JobRequest) -> UiChunk {
-    if matches!(request, JobRequest::LabTests(_)) { UiChunk::Editor } else { UiChunk::Rest }
+    if matches!(request, JobRequest::LabTests(_)) { UiChunk::Editor } else { UiChunk::Jobs }
 }
 
 /// Registers the job entry points. Called once the chunk that contains the job code has loaded.

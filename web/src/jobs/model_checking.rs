@@ -1,6 +1,5 @@
 //! The model checking job, which starts from a given point in a run.
 
-use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
 use quorate_model_checker::{Bound, Exploration, Limits, Search, StateSpace, Status};
 use quorate_scenario::{Scenario, decode, script};
@@ -24,7 +23,7 @@ pub(super) struct ModelCheckJob {
 
 impl ModelCheckJob {
     pub(super) fn new(request: &ModelCheckRequest) -> Result<Self, String> {
-        let decoded = decode(&request.script, PROTOCOLS);
+        let decoded = decode(&request.script, &[]);
         let scenario = decoded.map_err(|error| error.render(Language::English))?.scenario;
         let end = scenario.end.unwrap_or_default();
         let space = StateSpace::at_time(&scenario.setup, &scenario.actions, end);

@@ -1,6 +1,5 @@
 //! The randomized testing job.
 
-use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, text};
 use quorate_random_testing::{Phase, RandomTest, Search};
 use quorate_scenario::{Scenario, decode, script};
@@ -19,7 +18,7 @@ pub(super) struct RandomTestJob {
 
 impl RandomTestJob {
     pub(super) fn new(request: &RandomTestRequest) -> Result<Self, String> {
-        let decoded = decode(&request.script, PROTOCOLS);
+        let decoded = decode(&request.script, &[]);
         let setup = decoded.map_err(|error| error.render(Language::English))?.scenario.setup;
         let intensity = match request.faults {
             FaultLevel::None => FaultIntensity::None,

@@ -152,7 +152,7 @@ fn start_on_main_thread(inner: &Rc<Inner>) {
     let chunk = required_chunk(&inner.request);
     let start_job = async move {
         // The entry points are in this chunk, which the editor does not depend on.
-        deferred::load(UiChunk::Rest).await;
+        deferred::load(UiChunk::Jobs).await;
         deferred::load(chunk).await;
         languages::load_all().await;
         let (Some(inner), Some(jobs)) = (weak_inner.upgrade(), entry_points()) else { return };

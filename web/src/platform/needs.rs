@@ -120,6 +120,12 @@ impl Needs {
             .or_else(|| BuiltinExercise::protocol_of(name).map(Self::protocol))
     }
 
+    /// What runs the trials of the experiment with this ID.
+    pub(crate) fn experiment(id: &str) -> Self {
+        let Some(experiment) = quorate_experiment::find(id) else { return Self::default() };
+        (experiment.protocols)().into_iter().map(Self::protocol).collect()
+    }
+
     pub(crate) fn texts(files: impl IntoIterator<Item = TextFile>) -> Self {
         Self(files.into_iter().map(Need::Text).collect())
     }

@@ -25,8 +25,12 @@ pub(crate) enum UiChunk {
     Lists,
     /// All Rust protocols, and the components that need them.
     Catalog,
-    /// Model checking, randomized testing, experiments, the manual and the reference pages.
+    /// The manual, the reference pages, and the checker for history files.
     Rest,
+    /// The experiments, without their protocols.
+    Experiments,
+    /// What a worker runs: model checking, randomized testing and the experiments' trials.
+    Jobs,
     /// The page of an incident, which simulates it in order to draw it.
     Previews,
     /// The protocol editor and the guided labs.
@@ -36,7 +40,7 @@ pub(crate) enum UiChunk {
 }
 
 impl UiChunk {
-    pub(crate) const ALL: [Self; 14] = [
+    pub(crate) const ALL: [Self; 16] = [
         Self::Simulator,
         Self::Diagrams,
         Self::Views,
@@ -48,6 +52,8 @@ impl UiChunk {
         Self::Lists,
         Self::Catalog,
         Self::Rest,
+        Self::Experiments,
+        Self::Jobs,
         Self::Previews,
         Self::Editor,
         Self::Assignments,
@@ -58,12 +64,15 @@ impl UiChunk {
         match self {
             Self::Simulator => &[],
             Self::Diagrams | Self::Lists => &[Self::Simulator],
-            Self::Views | Self::Exercises | Self::Controls | Self::Previews => &[Self::Diagrams],
+            Self::Views | Self::Exercises | Self::Controls | Self::Experiments | Self::Previews => {
+                &[Self::Diagrams]
+            }
             Self::Tools => &[Self::Views, Self::Exercises, Self::Controls],
             Self::Panels | Self::Editor | Self::Assignments => &[Self::Tools],
             Self::Authoring => &[Self::Panels],
             Self::Catalog => &[Self::Lists, Self::Authoring],
             Self::Rest => &[Self::Catalog],
+            Self::Jobs => &[Self::Experiments],
         }
     }
 

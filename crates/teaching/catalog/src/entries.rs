@@ -1,11 +1,12 @@
 //! The list of protocols, whether they are written in Rust or in Rhai.
 
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
 use quorate_builtin_lessons::{CatalogExample, TextFile, examples_of};
 use quorate_core::diagrams::{Describe, node_state};
 use quorate_core::initial::DiskForm;
-use quorate_core::{Phrase, ScriptedTopic, SearchDefault};
+use quorate_core::{Phrase, ScriptedTopic, SearchDefault, Service};
 use quorate_rust_protocols as rust;
 use quorate_scenario::custom::{CompileResult, Resolver, set_resolver};
 
@@ -99,6 +100,11 @@ impl Entry {
             Row::Rust(row) => rust::CORRECT_RULES[row].to_vec(),
             Row::Rhai(row) => TOPICS[row].bugs.iter().map(|it| (it.id, it.correct_rule)).collect(),
         }
+    }
+
+    /// The service and the supported cluster sizes, if the protocol is written in Rust.
+    pub fn service(self) -> Option<&'static (Service, RangeInclusive<u16>)> {
+        if let Row::Rust(row) = self.row { Some(&rust::SERVICES[row]) } else { None }
     }
 
     /// Returns the listed lessons, in reading order.

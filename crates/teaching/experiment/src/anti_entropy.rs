@@ -17,6 +17,8 @@ use crate::results::recording;
 use crate::statistics::mean;
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "anti-entropy";
+
 /// The `anti-entropy` experiment.
 pub(crate) static ANTI_ENTROPY: Experiment = Experiment {
     id: "anti-entropy",
@@ -62,6 +64,7 @@ pub(crate) static ANTI_ENTROPY: Experiment = Experiment {
         Column::measured("cycles_mean", phrase!("Mean cycles to reach a site"), 2),
         Column::formula("formula_cycles_all", phrase!("log2 n + ln n"), "cycles_all", 2),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(AntiEntropy::new(settings)),
 };
 
@@ -102,7 +105,7 @@ impl AntiEntropy {
         let sites =
             sites.map(|sites| u16::try_from(*sites).unwrap_or(quorate_simulator::NODES_MAX));
         Self {
-            protocol: quorate_catalog::find("anti-entropy"),
+            protocol: quorate_catalog::find(PROTOCOL),
             cases: modes.flat_map(|(mode, _)| sites.clone().map(move |it| (mode, it))).collect(),
             runs: settings.count("runs"),
         }

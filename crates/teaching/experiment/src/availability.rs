@@ -73,6 +73,7 @@ pub(crate) static AVAILABILITY: Experiment = Experiment {
         Column::published("published_mean", phrase!("Mean (ms)"), "mean", 0),
         Column::published("published_p999", phrase!("p99.9 (ms)"), "p999", 0),
     ],
+    protocols: || vec![crate::cluster::PROTOCOL],
     plan: |settings| Box::new(Availability::new(settings)),
 };
 

@@ -20,6 +20,8 @@ use quorate_simulator::{
 use crate::results::recording;
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "bully";
+
 /// The `bully` experiment.
 pub(crate) static BULLY: Experiment = Experiment {
     id: "bully",
@@ -48,6 +50,7 @@ pub(crate) static BULLY: Experiment = Experiment {
         Column::measured("messages", phrase!("Messages between servers"), 0),
         Column::formula("formula", phrase!("Messages between servers"), "messages", 0),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(Bully::new(settings)),
 };
 
@@ -130,7 +133,7 @@ impl Plan for Bully {
 
     fn trial(&self, case: usize, _: u32) -> Option<Sample> {
         let (nodes, initiator) = *self.cases.get(case)?;
-        let protocol = quorate_catalog::find("bully")?;
+        let protocol = quorate_catalog::find(PROTOCOL)?;
         Some([measure(protocol, nodes, initiator.node(nodes))? as f64, 0.0, 0.0, 0.0])
     }
 

@@ -9,6 +9,8 @@ use quorate_simulator::{
     Action, Network, Packet, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World,
 };
 
+pub(crate) const PROTOCOL: &str = "raft";
+
 /// The maximum simulated time to wait for a leader to be elected.
 const ELECTION_TIME_MAX: Tick = 600 * quorate_core::time::SECOND;
 /// The maximum number of events in one election. The limit bounds CPU time and is never reached
@@ -35,7 +37,7 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Builds the simulator setup. The leader's no-op entry is disabled so that logs do not change.
     pub(crate) fn setup(&self) -> Option<Setup> {
-        let protocol: &'static dyn AnyProtocol = quorate_catalog::find("raft")?;
+        let protocol: &'static dyn AnyProtocol = quorate_catalog::find(PROTOCOL)?;
         let meta = protocol.meta();
         let mut parameters = Parameters::defaults(meta);
         let (min, max) = self.timeout;

@@ -4,7 +4,8 @@
 //! traffic, so the elapsed time reveals the number of messages on the critical path. To add a
 //! protocol, add an entry to [`CASES`]. Protocols that are not in the catalog are skipped.
 
-use quorate_core::{AnyProtocol, Chart, Phrase, phrase};
+use quorate_catalog::Entry;
+use quorate_core::{Chart, Phrase, phrase};
 use quorate_simulator::Setup;
 
 use crate::cluster::parameter_index;
@@ -44,6 +45,7 @@ pub(crate) static COLLISION: Experiment = Experiment {
         Column::measured("messages", phrase!("Messages between servers"), 0),
         Column::published("theory_delays", labels::DELAYS_TO_LEARN, "delays", 0),
     ],
+    protocols: || CASES.iter().map(|case| case.protocol).collect(),
     plan: |settings| Box::new(Collisions::new(settings)),
 };
 
@@ -90,14 +92,14 @@ impl Case {
 
 /// The experiment plan, which runs every case at every cluster size.
 struct Collisions {
-    cases: Vec<(&'static Case, &'static dyn AnyProtocol, u16)>,
+    cases: Vec<(&'static Case, Entry, u16)>,
 }
 
 impl Collisions {
     fn new(settings: &Settings) -> Self {
         let mut cases = Vec::new();
         for case in CASES {
-            let Some(protocol) = quorate_catalog::find(case.protocol) else { continue };
+            let Some(protocol) = Entry::find(case.protocol) else { continue };
             let sizes = settings.numbers("nodes").iter();
             let sizes = sizes.filter_map(|nodes| u16::try_from(*nodes).ok());
             cases.extend(sizes.map(|nodes| (case, protocol, nodes)));
@@ -123,7 +125,7 @@ impl Collisions {
             });
             let predicted = matching()
                 .filter_map(|((.., nodes), _)| Some((f64::from(*nodes), theory(case)? as f64)));
-            let title = matching().next().map(|((_, protocol, _), _)| protocol.meta().title);
+            let title = matching().next().map(|((_, protocol, _), _)| protocol.title());
             let name = case.collision.as_ref().map(|collision| collision.name).or(title);
             let curves = |name: &'static Phrase<0>| {
                 delays::curves(name.text(), group, measured.collect(), predicted.collect())
@@ -140,8 +142,9 @@ impl Plan for Collisions {
     }
 
     fn trial(&self, case: usize, index: u32) -> Option<Sample> {
-        let (case, protocol, nodes) = self.cases.get(case)?;
-        let mut setup = Setup { nodes: *nodes, ..Setup::new(*protocol, u64::from(index) + 1) };
+        let (case, entry, nodes) = self.cases.get(case)?;
+        let protocol = quorate_catalog::find(entry.id)?;
+        let mut setup = Setup { nodes: *nodes, ..Setup::new(protocol, u64::from(index) + 1) };
         if let Some(Collision { recovery: (_, value), .. }) = case.collision {
             let meta = protocol.meta();
             setup.parameters.set(meta, parameter_index(meta, "recovery"), value);

@@ -12,9 +12,12 @@
 //! measurement starts when the client sends the request to the server that eventually responds, so
 //! redirects are excluded.
 
+use std::ops::RangeInclusive;
+
+use quorate_catalog::{Entry, entries};
 use quorate_core::{
-    AnyProtocol, Axis, Chart, Command, Key, NodeId, Operation, Origin, Phrase, RequestId, Scale,
-    Series, Service, Stroke, Text, Tick, Tone, phrase,
+    Axis, Chart, Command, Key, NodeId, Operation, Origin, Phrase, RequestId, Scale, Series,
+    Service, Stroke, Text, Tick, Tone, phrase,
 };
 use quorate_simulator::{
     Action, ClientOperation, Detail, Event, Network, Packet, Record, Run, Setup, Timestamp,
@@ -56,6 +59,7 @@ pub(crate) static DELAYS: Experiment = Experiment {
         Column::published("theory_answer_delays", labels::DELAYS_TO_RESPONSE, "answer_delays", 0),
         Column::published("theory_messages", phrase!("Messages between servers"), "messages", 0),
     ],
+    protocols: || protocols().map(|(entry, _)| entry.id).collect(),
     plan: |settings| Box::new(Delays::new(settings)),
 };
 
@@ -115,23 +119,27 @@ pub(crate) const WRITES: usize = 1;
 pub(crate) const DELAYS_TO_RESPONSE: usize = 2;
 pub(crate) const MESSAGES: usize = 3;
 
-/// The experiment plan, with one case per protocol and supported cluster size. Protocols that never
-/// respond to clients are excluded.
+/// The protocols that respond to clients, each with its supported cluster sizes.
+fn protocols() -> impl Iterator<Item = (Entry, &'static RangeInclusive<u16>)> {
+    entries().filter_map(|entry| match entry.service()? {
+        (Service::FireAndForget, _) => None,
+        (_, sizes) => Some((entry, sizes)),
+    })
+}
+
+/// The experiment plan, with one case per protocol and supported cluster size.
 struct Delays {
-    cases: Vec<(&'static dyn AnyProtocol, u16)>,
+    cases: Vec<(Entry, u16)>,
 }
 
 impl Delays {
     fn new(settings: &Settings) -> Self {
         let mut cases = Vec::new();
-        let responds_to_clients = |protocol: &&&'static dyn AnyProtocol| {
-            protocol.meta().service != Service::FireAndForget
-        };
-        for protocol in quorate_catalog::PROTOCOLS.iter().filter(responds_to_clients) {
+        for (protocol, supported) in protocols() {
             let sizes = settings.numbers("nodes").iter();
             let sizes = sizes.filter_map(|nodes| u16::try_from(*nodes).ok());
-            let sizes = sizes.filter(|nodes| protocol.meta().nodes.contains(nodes));
-            cases.extend(sizes.map(|nodes| (*protocol, nodes)));
+            let sizes = sizes.filter(|nodes| supported.contains(nodes));
+            cases.extend(sizes.map(|nodes| (protocol, nodes)));
         }
         Self { cases }
     }
@@ -144,26 +152,21 @@ impl Delays {
         samples: &[Vec<Option<Sample>>],
         count: fn(&TheoreticalCost, u64) -> Option<u64>,
     ) -> Chart {
-        let mut protocols: Vec<&'static dyn AnyProtocol> = Vec::new();
-        for (protocol, _) in &self.cases {
-            if protocols.iter().all(|listed| listed.meta().id != protocol.meta().id) {
-                protocols.push(*protocol);
-            }
-        }
+        let mut protocols = Vec::from_iter(self.cases.iter().map(|(protocol, _)| *protocol));
+        protocols.dedup();
         let series = protocols.into_iter().enumerate().flat_map(|(group, protocol)| {
-            let meta = protocol.meta();
             let matching = || {
                 let cases = self.cases.iter().zip(samples);
-                cases.filter(|((other, _), _)| other.meta().id == meta.id)
+                cases.filter(|((other, _), _)| *other == protocol)
             };
             let measured = matching().filter_map(|((_, nodes), samples)| {
                 Some((f64::from(*nodes), *samples.first()?.as_ref()?.get(metric)?))
             });
             let predicted = matching().filter_map(|((_, nodes), _)| {
-                let count = count(theory(meta.id)?, u64::from(*nodes))?;
+                let count = count(theory(protocol.id)?, u64::from(*nodes))?;
                 Some((f64::from(*nodes), count as f64))
             });
-            curves(meta.title.text(), group, measured.collect(), predicted.collect())
+            curves(protocol.title().text(), group, measured.collect(), predicted.collect())
         });
         chart_by_nodes(title, series.collect())
     }
@@ -200,13 +203,14 @@ impl Plan for Delays {
     }
 
     fn trial(&self, case: usize, index: u32) -> Option<Sample> {
-        let (protocol, nodes) = *self.cases.get(case)?;
+        let (entry, nodes) = *self.cases.get(case)?;
+        let protocol = quorate_catalog::find(entry.id)?;
         measure(&Setup { nodes, ..Setup::new(protocol, u64::from(index) + 1) }, false)
     }
 
     fn row(&self, case: usize, samples: &[Option<Sample>]) -> Row {
         let Some((protocol, nodes)) = self.cases.get(case) else { return Row::new() };
-        let id = protocol.meta().id;
+        let id = protocol.id;
         let sample = samples.first().copied().flatten();
         let measured = |metric: usize| match sample.and_then(|sample| sample.get(metric).copied()) {
             Some(count) => Cell::Count(count as u64),

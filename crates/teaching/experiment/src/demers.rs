@@ -22,6 +22,8 @@ use crate::results::recording;
 use crate::statistics::{Mean, mean};
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "rumor";
+
 static K: &Phrase<0> = phrase!("k (counter: stop at k; coin: stop with probability 1/k)");
 static RESIDUE_LABEL: &Phrase<0> = phrase!("Residue (fraction of sites not reached)");
 
@@ -116,6 +118,7 @@ pub(crate) static DEMERS: Experiment = Experiment {
             1,
         ),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(Demers::new(settings)),
 };
 
@@ -176,7 +179,7 @@ struct Demers {
 impl Demers {
     fn new(settings: &Settings) -> Self {
         Self {
-            protocol: quorate_catalog::find("rumor"),
+            protocol: quorate_catalog::find(PROTOCOL),
             variant: settings.choice("variant"),
             k: settings.inclusive_range("k"),
             sites: u16::try_from(settings.number("sites")).unwrap_or(quorate_simulator::NODES_MAX),

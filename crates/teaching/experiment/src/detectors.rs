@@ -23,6 +23,8 @@ use crate::results::recording;
 use crate::statistics::mean;
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "detectors";
+
 /// The `detectors` experiment.
 pub(crate) static DETECTORS: Experiment = Experiment {
     id: "detectors",
@@ -68,6 +70,7 @@ pub(crate) static DETECTORS: Experiment = Experiment {
             3,
         ),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(Detectors::new(settings)),
 };
 
@@ -197,7 +200,7 @@ impl Case {
     }
 
     fn setup(self, seed: u64) -> Option<Setup> {
-        let protocol = quorate_catalog::find("detectors")?;
+        let protocol = quorate_catalog::find(PROTOCOL)?;
         let meta = protocol.meta();
         let mut parameters = Parameters::defaults(meta);
         let (detector, _) = DETECTOR_KINDS.get(self.detector)?;

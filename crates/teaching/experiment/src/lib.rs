@@ -75,7 +75,10 @@ pub struct Experiment {
     pub settings: &'static [Setting],
     /// The columns of the result table.
     pub columns: &'static [Column],
-    /// Builds the plan for the given settings.
+    /// Returns the IDs of the protocols that the trials run.
+    pub protocols: fn() -> Vec<&'static str>,
+    /// Builds the plan for the given settings. The web app shows the recording before it has the
+    /// protocols, so the plan's cases and series must not depend on them.
     pub plan: fn(&Settings) -> Box<dyn Plan>,
 }
 

@@ -137,6 +137,7 @@ pub(crate) static RAFT_ELECTION: Experiment = Experiment {
         Column::published("published_max", phrase!("Maximum (ms)"), "max", 1),
         Column::published("published_mean", phrase!("Mean (ms)"), "mean", 1),
     ],
+    protocols: || vec![crate::cluster::PROTOCOL],
     plan: |settings| Box::new(RaftElectionPlan::new(settings)),
 };
 

@@ -66,6 +66,7 @@ pub(crate) static SPLIT_VOTE: Experiment = Experiment {
         Column::formula("formula", phrase!("Predicted probability"), "measured", 4),
         Column::published("published", phrase!("Split vote rate"), "measured", 4),
     ],
+    protocols: || vec![crate::cluster::PROTOCOL],
     plan: |settings| Box::new(SplitVotePlan::new(settings)),
 };
 

@@ -22,6 +22,8 @@ use crate::results::recording;
 use crate::statistics::{Mean, mean};
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "swim";
+
 /// The protocol period and the direct ping timeout, with typical LAN values.
 const PERIOD: Tick = SECOND;
 const TIMEOUT: Tick = SECOND / 2;
@@ -36,7 +38,7 @@ const SUSPICION_MULTIPLIER: u32 = 4;
 /// Builds a cluster in which every member starts with the full membership list, and updates spread
 /// only by piggybacking.
 fn setup(nodes: u16, loss: u64, seed: u64, settings: &[(&str, u32)]) -> Option<Setup> {
-    let protocol = quorate_catalog::find("swim")?;
+    let protocol = quorate_catalog::find(PROTOCOL)?;
     let meta = protocol.meta();
     let mut parameters = Parameters::defaults(meta);
     let milliseconds = |duration: Tick| (duration / MILLISECOND) as u32;
@@ -125,6 +127,7 @@ pub(crate) static SWIM: Experiment = Experiment {
             2,
         ),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(CrashDetectionPlan::new(settings)),
 };
 
@@ -313,7 +316,7 @@ struct DetectionStats {
 
 impl DetectionStats {
     fn new(nodes: u16) -> Self {
-        let notices = quorate_catalog::find("swim").map(|protocol| protocol.meta().notices);
+        let notices = quorate_catalog::find(PROTOCOL).map(|protocol| protocol.meta().notices);
         let dead_notice_kind =
             notices.and_then(|all| all.iter().position(|notice| notice.id == "dead"));
         let notified = vec![false; nodes.into()];
@@ -390,6 +393,7 @@ pub(crate) static SWIM_PROBES: Experiment = Experiment {
         Column::measured("measured_se", phrase!("Standard error of the probe failure rate"), 5),
         Column::formula("formula", phrase!("Probe failure rate"), "measured", 5),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(IndirectProbePlan::new(settings)),
 };
 

@@ -30,6 +30,8 @@ use crate::results::recording;
 use crate::statistics::mean;
 use crate::{Cell, Column, Domain, Experiment, Plan, Row, Sample, Setting, Settings};
 
+const PROTOCOL: &str = "totem";
+
 /// The `totem` experiment.
 pub(crate) static TOTEM: Experiment = Experiment {
     id: "totem",
@@ -80,6 +82,7 @@ pub(crate) static TOTEM: Experiment = Experiment {
         Column::formula("formula_safe_ms", phrase!("Safe delivery latency (ms)"), "safe_ms", 2),
         Column::formula("formula_utilisation", phrase!("Window utilization"), "utilisation", 3),
     ],
+    protocols: || vec![PROTOCOL],
     plan: |settings| Box::new(TotemPlan::new(settings)),
 };
 
@@ -116,7 +119,7 @@ impl TotemPlan {
         let sizes = settings.numbers("nodes").iter().filter_map(|it| u16::try_from(*it).ok());
         let loads = || settings.numbers("load").iter();
         let cases = sizes.flat_map(|nodes| loads().map(move |load| Case { nodes, load: *load }));
-        let meta = quorate_catalog::find("totem").map(quorate_core::AnyProtocol::meta);
+        let meta = quorate_catalog::find(PROTOCOL).map(quorate_core::AnyProtocol::meta);
         let window =
             meta.map_or(0, |meta| Parameters::defaults(meta).get(parameter_index(meta, "window")));
         Self {
@@ -152,7 +155,7 @@ impl TotemPlan {
     /// Applies load for one second, using the given delivery guarantee. Returns the mean latency in
     /// milliseconds (infinite if the ring is saturated) and the window utilization.
     fn measure(&self, case: Case, guarantee: u32, seed: u64) -> Option<(f64, f64)> {
-        let protocol = quorate_catalog::find("totem")?;
+        let protocol = quorate_catalog::find(PROTOCOL)?;
         let meta = protocol.meta();
         let mut parameters = Parameters::defaults(meta);
         parameters.set(meta, parameter_index(meta, "guarantee"), guarantee);

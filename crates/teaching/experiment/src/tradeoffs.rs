@@ -54,6 +54,7 @@ pub static TRADEOFFS: Experiment = Experiment {
         Column::measured("failover_p50", phrase!("Median failover time (ms)"), 0),
         Column::measured("failover_p99", phrase!("p99 failover time (ms)"), 0),
     ],
+    protocols: || MEASURED_PROTOCOLS.iter().map(|measured| measured.protocol).collect(),
     plan: |settings| Box::new(TradeoffsPlan { trials: settings.count("trials") }),
 };
 
@@ -278,7 +279,7 @@ impl Plan for TradeoffsPlan {
         let series = cases.enumerate().filter_map(|(group, (measured_protocol, samples))| {
             let times = distribution(samples, FAILOVER_MS);
             Some(Series {
-                name: quorate_catalog::find(measured_protocol.protocol)?.meta().title.text(),
+                name: quorate_catalog::protocol_title(measured_protocol.protocol)?.text(),
                 origin: Origin::Measured,
                 stroke: Stroke::Steps,
                 group,
@@ -300,7 +301,7 @@ impl Plan for TradeoffsPlan {
         let series = cases.filter_map(|(group, (measured_protocol, samples))| {
             let median = distribution(samples, MESSAGE_COUNT).quantile(0.5);
             Some(Series {
-                name: quorate_catalog::find(measured_protocol.protocol)?.meta().title.text(),
+                name: quorate_catalog::protocol_title(measured_protocol.protocol)?.text(),
                 origin: Origin::Measured,
                 stroke: Stroke::Dots,
                 group,

@@ -6,10 +6,12 @@
 
 mod admin_commands;
 
+use std::ops::RangeInclusive;
+
 use quorate_core::diagrams::Describe;
 use quorate_core::initial::DiskForm;
 use quorate_core::{
-    AnyProtocol, CatalogEntry, CorrectRules, Phrase, Protocol, SearchDefault, entry,
+    AnyProtocol, CatalogEntry, CorrectRules, Phrase, Protocol, SearchDefault, Service, entry,
 };
 
 pub use admin_commands::is_redundant_command;
@@ -40,6 +42,11 @@ macro_rules! protocols {
         /// Each protocol's title and summary.
         pub static DESCRIPTIONS: &[[&Phrase<0>; 2]] =
             &[$([<$protocol>::META.title, <$protocol>::META.summary]),*];
+        /// What each protocol offers its clients, and the cluster sizes that it supports.
+        pub static SERVICES: &[(Service, RangeInclusive<u16>)] = &[$((
+            <$protocol>::META.service,
+            *<$protocol>::META.nodes.start()..=*<$protocol>::META.nodes.end(),
+        )),*];
         /// Each [`CatalogEntry::CORRECT_RULES`].
         pub static CORRECT_RULES: &[CorrectRules] = &[$(<$protocol>::CORRECT_RULES),*];
         /// Each [`CatalogEntry::SEARCH_DEFAULT`].

@@ -10,7 +10,8 @@ use quorate_i18n::po::Translations;
 use serde_json::json;
 
 use crate::parts::{
-    CATALOG, CONTROLS, DIAGRAMS, LISTS, MULTILINGUAL, SIMULATOR, TOOLS, is_protocol, precedes,
+    CATALOG, CONTROLS, DIAGRAMS, EXPERIMENTS, LISTS, MULTILINGUAL, SIMULATOR, TOOLS, is_protocol,
+    precedes,
 };
 use crate::site::{INDEX, LICENSES, Site, hash, integrity, replace};
 use crate::split::{LOADER_MODULE, Program};
@@ -115,8 +116,9 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredS
     let forms = merge("styles_forms", &links[diagrams_end..controls_end])?;
     let rest = merge("styles_rest", &links[controls_end..])?;
     let deferred = DeferredStyles::from([
-        // The lists have rules in these sheets, but need none of the code that loads with them.
+        // These pages have rules in the sheets, but need none of the code that loads with them.
         (LISTS, vec![diagrams.clone(), forms.clone(), rest.clone()]),
+        (EXPERIMENTS, vec![forms.clone(), rest.clone()]),
         (SIMULATOR, vec![controls]),
         (DIAGRAMS, vec![diagrams]),
         (CONTROLS, vec![forms]),

@@ -12,6 +12,8 @@ pub(crate) const EXERCISE_ALLOWANCE: usize = 30;
 pub(crate) const COMPARISON: usize = 1_320;
 /// A page that lists lessons, comparisons, exercises or incidents.
 pub(crate) const LIST: usize = 1_200;
+/// An experiment with its recorded results.
+pub(crate) const EXPERIMENT: usize = 1_400;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
 pub(crate) const PANELS: usize = 2_200;
 /// The page from which assignments are opened.
@@ -20,7 +22,7 @@ pub(crate) const ASSIGNMENT: usize = 2_650;
 pub(crate) const EDITOR: usize = 2_850;
 /// The list of bugs and the gradebook, which need every Rust protocol.
 pub(crate) const ALL_PROTOCOLS: usize = 3_750;
-/// The reference pages, the manual and the experiments.
+/// The reference pages and the manual.
 pub(crate) const REFERENCE: usize = 4_100;
 /// The search, which indexes every text in every language.
 pub(crate) const SEARCH: usize = 4_900;

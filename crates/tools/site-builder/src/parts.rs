@@ -25,6 +25,7 @@ pub(crate) const DIAGRAMS: &str = "diagrams";
 pub(crate) const CONTROLS: &str = "controls";
 pub(crate) const TOOLS: &str = "tools";
 pub(crate) const LISTS: &str = "lists";
+pub(crate) const EXPERIMENTS: &str = "experiments";
 /// The first UI chunk that depends on all Rust protocols.
 pub(crate) const CATALOG: &str = "catalog";
 /// The chunk with the protocol editor, which loads after [`INTERPRETER`].

@@ -58,7 +58,7 @@ impl Link {
 
     /// A page in the header, or `None` if it has no budget.
     fn page(href: &'static str) -> Option<Self> {
-        use UiChunk::{Assignments, Catalog, Editor, Lists, Rest};
+        use UiChunk::{Assignments, Catalog, Editor, Experiments, Lists, Rest};
         let all = Vec::from_iter(PROTOCOLS.iter().map(|it| it.meta().id));
         let (budget, ui, protocols): (_, &[_], &[_]) = match href.trim_start_matches("#/") {
             "learn" | "gallery" | "gallery/incidents" | "gallery/exercises"
@@ -67,11 +67,10 @@ impl Link {
             "editor" | "editor/labs" => (budgets::EDITOR, &[Editor], &[INTERPRETER]),
             "gallery/rules" => (budgets::ALL_PROTOCOLS, &[Catalog], &all),
             "assignment/grade" => (budgets::ALL_PROTOCOLS, &[Assignments], &all),
-            "gallery/concepts"
-            | "gallery/faq"
-            | "gallery/table"
-            | "gallery/manual/teaching"
-            | "experiment/" => (budgets::REFERENCE, &[Rest], &all),
+            "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
+                (budgets::REFERENCE, &[Rest], &all)
+            }
+            "experiment/" => (budgets::EXPERIMENT, &[Experiments], &[]),
             "gallery/search" => (budgets::SEARCH, &[Rest], &all),
             _ => return None,
         };
@@ -91,13 +90,14 @@ impl Link {
     /// before it.
     fn bytes(&self, sizes: &BTreeMap<&str, usize>, language: Language) -> Option<usize> {
         let has = |chunk: UiChunk| self.chunks.contains(&chunk.name());
-        let (has_lists, is_search) = (has(UiChunk::Lists), self.kind == SEARCH);
+        let has_all_styles = has(UiChunk::Lists) || has(UiChunk::Experiments);
+        let is_search = self.kind == SEARCH;
         let others = [
             ("styles_controls", has(UiChunk::Simulator)),
-            ("styles_diagrams", has_lists || has(UiChunk::Diagrams)),
-            ("inter", has_lists || has(UiChunk::Diagrams)),
-            ("styles_forms", has_lists || has(UiChunk::Controls)),
-            ("styles_rest", has_lists || has(UiChunk::Tools)),
+            ("styles_diagrams", has_all_styles || has(UiChunk::Diagrams)),
+            ("inter", has_all_styles || has(UiChunk::Diagrams)),
+            ("styles_forms", has_all_styles || has(UiChunk::Controls)),
+            ("styles_rest", has_all_styles || has(UiChunk::Tools)),
             ("ace", self.kind == "#/editor"),
             ("all.json", is_search),
             ("results", self.kind == "#/experiment/"),

@@ -7,7 +7,8 @@ use std::rc::Rc;
 use quorate_core::{Language, phrase, text, tr};
 use quorate_experiment::{ExperimentRun, Results, find};
 use yew::{
-    Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_memo, use_state,
+    Callback, Html, MouseEvent, Properties, component, hook, html, use_effect_with, use_memo,
+    use_state,
 };
 
 use super::chart::{BarChart, LineChart};
@@ -41,17 +42,7 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
         use_memo(deps.clone(), |(id, settings)| Measurement::new(id, settings).map(Rc::new));
     let job_to_cancel = job.clone();
     use_effect_with(deps, move |_| move || job_to_cancel.clear());
-    // Clicking the start button also commits the value of the focused field, and the component may
-    // not re-render before the click handler runs. Start the experiment from an effect, so that it
-    // uses the new value.
-    let start_count = use_state(|| 0_u32);
-    let (latest, handle) = ((*measurement).clone(), job.clone());
-    use_effect_with(*start_count, move |count| {
-        if let Some(measurement) = latest.filter(|_| *count > 0) {
-            measurement.start(&handle);
-        }
-    });
-    let start = Callback::from(move |_: MouseEvent| start_count.set(*start_count + 1));
+    let (start, is_loading) = use_start(props.id, (*measurement).clone(), job.clone());
     let has_recording = use_needs(Some(Needs::texts(find(props.id).map(|it| it.recording))));
     let recorded = use_memo((props.id, has_recording), |(id, _)| Results::recorded(find(id)?));
     let Some(measurement) = &*measurement else { return Html::default() };
@@ -62,7 +53,7 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
     let results = if state.is_some() { Some(run.results()) } else { (*recorded).clone() };
     let note = match state {
         Some(state) => status(state, &run, language),
-        None if !has_recording => tr!(language, "Loading…").to_owned(),
+        None if is_loading || !has_recording => tr!(language, "Loading…").to_owned(),
         None if has_defaults => {
             tr!(language, "These results are recorded. Run computes them again in your browser.")
                 .to_owned()
@@ -101,6 +92,30 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
             { results.map(|results| table(experiment, &results.rows, language)) }
         </article>
     }
+}
+
+/// Returns the handler of the start button, and true while a start waits for the protocols.
+///
+/// Clicking the button also commits the value of the focused field, and the component may not
+/// re-render before the click handler runs. The experiment therefore starts from an effect, so that
+/// it uses the new value.
+#[hook]
+fn use_start(
+    id: &'static str,
+    measurement: Option<Rc<Measurement>>,
+    job: JobHandle,
+) -> (Callback<MouseEvent>, bool) {
+    let clicks = use_state(|| 0_u32);
+    let is_loading = !use_needs((*clicks > 0).then(|| Needs::experiment(id)));
+    use_effect_with((*clicks, is_loading), move |&(clicks, is_loading)| {
+        if clicks > 0
+            && !is_loading
+            && let Some(measurement) = measurement
+        {
+            measurement.start(&job);
+        }
+    });
+    (Callback::from(move |_| clicks.set(*clicks + 1)), is_loading)
 }
 
 fn charts(id: &'static str, results: &Results) -> Html {

@@ -88,6 +88,7 @@ pub(crate) static PBS: Experiment = Experiment {
             2,
         ),
     ],
+    protocols: || vec![store::PROTOCOL],
     plan: |settings| Box::new(StalenessPlan::new(settings)),
 };
 

@@ -11,6 +11,8 @@ use quorate_core::{Command, Key, NodeId, Operation, OperationResult, Outcome, Re
 use super::latency::LatencyModel;
 use crate::cluster::parameter_index;
 
+pub(super) const PROTOCOL: &str = "nwr";
+
 /// The number of replicas and the read and write quorum sizes.
 #[derive(Clone, Copy)]
 pub(super) struct Quorums {
@@ -50,7 +52,7 @@ impl Store {
         latency: LatencyModel,
         seed: u64,
     ) -> Option<Self> {
-        let protocol = quorate_catalog::find("nwr")?;
+        let protocol = quorate_catalog::find(PROTOCOL)?;
         let meta = protocol.meta();
         let mut nodes = ManualCluster::new(protocol, n as u16 + 1);
         for (id, value) in [("n", n), ("r", r), ("w", w), ("repair", 0)] {
