@@ -64,6 +64,8 @@ fn assert_opens_new_pages_offline(page: &Page) {
     page.stop_server();
     page.evaluate("location.hash = '#/lab?preset=vector-clocks/basics&stop=2'");
     page.wait_for_step("vector-clocks/basics", 2);
+    page.evaluate("location.hash = '#/gallery/search?q=merkle'");
+    page.select(".result-list a");
     page.evaluate("location.hash = '#/gallery/manual/hosting'");
     page.find("heading", "Offline use");
 }

@@ -8,6 +8,7 @@ use crate::page::PageBuilder;
 const LISTS: &str = "simulator lists";
 pub(crate) const TOOLS: &str = "simulator diagrams views exercises controls tools";
 pub(crate) const EXPERIMENTS: &str = "simulator diagrams experiments";
+pub(crate) const SEARCH: &str = "simulator lists search search_index";
 /// Selects a page of text that has loaded. Its only controls are the tabs.
 const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([aria-current])";
 
@@ -29,7 +30,7 @@ fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
         "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
             (rest, TEXT, ".course-page, .family-group")
         }
-        "gallery/search?q=leader+election" => (rest, ".result-list a", LESSON),
+        "gallery/search?q=leader+election" => (SEARCH.into(), ".result-list a", LESSON),
         "experiment/" => (EXPERIMENTS.into(), "main .is-primary", "main progress"),
         "editor" => (editor, ".code-toolbar button", "[aria-label=Pause]"),
         "editor/labs" => (editor, "main a[href$='broadcast/1']", ".code-area .ace_line"),

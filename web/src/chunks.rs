@@ -162,9 +162,11 @@ components! {
     }
     Rest {
         Part::ReferencePage => html! { <ReferencePage /> },
-        Part::SearchPage => html! { <SearchPage /> },
         Part::HistoryFile => html! { <HistoryDialog /> },
         Part::Help => html! { <Help /> },
+    }
+    Search {
+        Part::SearchPage => html! { <SearchPage /> },
     }
     Experiments {
         Part::Experiments => html! { <Experiments /> },
@@ -196,6 +198,7 @@ fn load(chunk: UiChunk) -> LoadingChunk {
             UiChunk::Panels => enter!(panels),
             UiChunk::Authoring => enter!(authoring),
             UiChunk::Lists => enter!(lists),
+            UiChunk::Search => enter!(search),
             UiChunk::Experiments => enter!(experiments),
             UiChunk::Jobs => enter!(jobs),
             UiChunk::Previews => enter!(previews),
@@ -284,6 +287,11 @@ fn catalog() -> Loaded {
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(rest, fallible))]
 fn rest() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Rest as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(search, fallible))]
+fn search() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Search as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(experiments, fallible))]

@@ -31,10 +31,11 @@ function createLoaders(manifest, getExports) {
   const downloadTexts = memoize(async (file) => {
     Object.assign(texts, await (await get(`${file}.json`)).json());
   });
-  const loadText = async (name, fromBundle) => {
-    let file = `${manifest.texts}_${fromBundle ? "all" : name.replaceAll("/", "_")}`;
-    // The experiments' recorded results share a file outside the bundle.
+  const loadText = async (name) => {
+    let file = `${manifest.texts}_${name.replaceAll("/", "_")}`;
+    // The experiments' recorded results share a file outside the bundle, and each search index has one.
     if (name.startsWith("results/")) file = manifest.texts.replace("text-", "results-");
+    if (name.startsWith("search/")) file = file.replace("text-", "search-");
     if (!(name in texts)) await downloadTexts(file);
     return texts[name];
   };

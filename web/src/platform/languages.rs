@@ -6,8 +6,6 @@
 use std::cell::Cell;
 
 use quorate_core::Language;
-use yew::platform::spawn_local;
-use yew::{hook, use_effect_with, use_state_eq};
 
 use super::deferred::retry;
 use super::part_loaders;
@@ -42,26 +40,10 @@ pub(crate) async fn choose(language: Language) -> bool {
     CHOSEN.get() == language
 }
 
-/// Loads every language, for code that renders or searches a text in all of them at once. A
+/// Loads every language, for code that renders a text in all of them at once. A
 /// language that fails to load falls back to English.
 pub(crate) async fn load_all() {
     for language in Language::ALL {
         try_load(language).await;
     }
-}
-
-/// Calls [`load_all`] if `is_needed` is true. Returns true once that call has finished.
-#[hook]
-pub(crate) fn use_all_languages(is_needed: bool) -> bool {
-    let has_finished = use_state_eq(|| false);
-    let setter = has_finished.setter();
-    use_effect_with(is_needed, move |is_needed| {
-        if *is_needed {
-            spawn_local(async move {
-                Priority::Visible.run(load_all()).await;
-                setter.set(true);
-            });
-        }
-    });
-    *has_finished
 }

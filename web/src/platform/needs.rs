@@ -16,9 +16,6 @@ use super::deferred::{Loaded, UiChunk, enter, retry};
 use super::part_loaders;
 use super::priority::Priority;
 
-/// Beyond this many texts, the round trips take longer than the one file that has them all.
-const SEPARATE_TEXTS_MAX: usize = 100;
-
 /// A set of downloads.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Needs(Vec<Need>);
@@ -54,12 +51,12 @@ impl Need {
         }
     }
 
-    async fn download(self, from_bundle: bool) -> Result<JsValue, JsValue> {
+    async fn download(self) -> Result<JsValue, JsValue> {
         match self {
             Self::RustProtocol(entry) => entry.load_chunk().await,
             Self::Interpreter => _ = enter!(interpreter),
             Self::Text(file) => {
-                let text = JsFuture::from(part_loaders::load_text(file.name, from_bundle)).await?;
+                let text = JsFuture::from(part_loaders::load_text(file.name)).await?;
                 file.set(text.as_string().ok_or(text)?);
             }
             Self::Codec(text) => {
@@ -141,9 +138,8 @@ impl Needs {
     /// Returns false if any download fails.
     pub(crate) async fn try_load(&self) -> bool {
         let missing = self.0.iter().filter(|need| !need.is_met());
-        let from_bundle = missing.clone().count() > SEPARATE_TEXTS_MAX;
         // Unlike a future, a promise starts before it is awaited.
-        let downloads = missing.map(|need| future_to_promise(need.clone().download(from_bundle)));
+        let downloads = missing.map(|need| future_to_promise(need.clone().download()));
         for download in Vec::from_iter(downloads.map(JsFuture::from)) {
             let _ = download.await;
         }

@@ -14,7 +14,7 @@ extern "C" {
     pub(super) fn load_language(tag: &str) -> Promise;
 
     #[wasm_bindgen(js_name = loadText)]
-    pub(super) fn load_text(name: &str, from_bundle: bool) -> Promise;
+    pub(super) fn load_text(name: &str) -> Promise;
 
     pub(super) fn prefetch(chunk: &str);
 }
@@ -25,7 +25,7 @@ pub(super) fn load_language(_tag: &str) -> Promise {
 }
 
 #[cfg(not(feature = "split"))]
-pub(super) fn load_text(_name: &str, _from_bundle: bool) -> Promise {
+pub(super) fn load_text(_name: &str) -> Promise {
     Promise::resolve(&JsValue::UNDEFINED)
 }
 

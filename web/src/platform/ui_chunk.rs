@@ -23,6 +23,8 @@ pub(crate) enum UiChunk {
     Authoring,
     /// The pages that list lessons, exercises and incidents. They run no protocol.
     Lists,
+    /// The search results.
+    Search,
     /// All Rust protocols, and the components that need them.
     Catalog,
     /// The manual, the reference pages, and the checker for history files.
@@ -40,7 +42,7 @@ pub(crate) enum UiChunk {
 }
 
 impl UiChunk {
-    pub(crate) const ALL: [Self; 16] = [
+    pub(crate) const ALL: [Self; 17] = [
         Self::Simulator,
         Self::Diagrams,
         Self::Views,
@@ -50,6 +52,7 @@ impl UiChunk {
         Self::Panels,
         Self::Authoring,
         Self::Lists,
+        Self::Search,
         Self::Catalog,
         Self::Rest,
         Self::Experiments,
@@ -70,6 +73,7 @@ impl UiChunk {
             Self::Tools => &[Self::Views, Self::Exercises, Self::Controls],
             Self::Panels | Self::Editor | Self::Assignments => &[Self::Tools],
             Self::Authoring => &[Self::Panels],
+            Self::Search => &[Self::Lists],
             Self::Catalog => &[Self::Lists, Self::Authoring],
             Self::Rest => &[Self::Catalog],
             Self::Jobs => &[Self::Experiments],

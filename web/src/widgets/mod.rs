@@ -38,5 +38,5 @@ pub(crate) use picture::Picture;
 pub(crate) use portal::{HEADER_BUTTONS, HEADER_TITLE, Portal};
 pub(crate) use section_tabs::SectionTabs;
 pub(crate) use tab_list::{TabItem, tab_list};
-pub(crate) use terms::{marked_text, step_text, terms_of};
+pub(crate) use terms::{marked_text, step_text};
 pub(crate) use text_box::TextBox;

@@ -13,11 +13,6 @@ use yew::{Html, html};
 
 use crate::state::{AppState, GalleryPage};
 
-/// The terms that refer to a concept.
-pub(crate) fn terms_of(concept: &str, language: Language) -> impl Iterator<Item = &'static str> {
-    all_terms(language).filter(move |(id, _)| *id == concept).map(|(_, term)| term)
-}
-
 fn all_terms(language: Language) -> impl Iterator<Item = (&'static str, &'static str)> {
     TERMS
         .iter()

@@ -20,6 +20,11 @@ impl TextFile {
         Self { name, embedded: if cfg!(feature = "split") { None } else { Some(text) } }
     }
 
+    /// A text that is computed from the others, so that no build can embed it.
+    pub const fn generated(name: &'static str) -> Self {
+        Self { name, embedded: None }
+    }
+
     /// Returns the text if it is embedded or has been fetched.
     #[must_use]
     pub fn get(self) -> Option<&'static str> {

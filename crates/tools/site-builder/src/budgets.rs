@@ -24,5 +24,5 @@ pub(crate) const EDITOR: usize = 2_850;
 pub(crate) const ALL_PROTOCOLS: usize = 3_750;
 /// The reference pages and the manual.
 pub(crate) const REFERENCE: usize = 4_100;
-/// The search, which indexes every text in every language.
-pub(crate) const SEARCH: usize = 4_900;
+/// The search, with its index.
+pub(crate) const SEARCH: usize = 1_900;

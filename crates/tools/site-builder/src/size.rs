@@ -58,7 +58,7 @@ impl Link {
 
     /// A page in the header, or `None` if it has no budget.
     fn page(href: &'static str) -> Option<Self> {
-        use UiChunk::{Assignments, Catalog, Editor, Experiments, Lists, Rest};
+        use UiChunk::{Assignments, Catalog, Editor, Experiments, Lists, Rest, Search};
         let all = Vec::from_iter(PROTOCOLS.iter().map(|it| it.meta().id));
         let (budget, ui, protocols): (_, &[_], &[_]) = match href.trim_start_matches("#/") {
             "learn" | "gallery" | "gallery/incidents" | "gallery/exercises"
@@ -71,7 +71,7 @@ impl Link {
                 (budgets::REFERENCE, &[Rest], &all)
             }
             "experiment/" => (budgets::EXPERIMENT, &[Experiments], &[]),
-            "gallery/search" => (budgets::SEARCH, &[Rest], &all),
+            "gallery/search" => (budgets::SEARCH, &[Search], &[]),
             _ => return None,
         };
         let mut link = Self { budget, ..Self::new(href, "", ui, protocols) };
@@ -91,7 +91,7 @@ impl Link {
     fn bytes(&self, sizes: &BTreeMap<&str, usize>, language: Language) -> Option<usize> {
         let has = |chunk: UiChunk| self.chunks.contains(&chunk.name());
         let has_all_styles = has(UiChunk::Lists) || has(UiChunk::Experiments);
-        let is_search = self.kind == SEARCH;
+        let search_index = texts::suffix(quorate_search::index_file(language));
         let others = [
             ("styles_controls", has(UiChunk::Simulator)),
             ("styles_diagrams", has_all_styles || has(UiChunk::Diagrams)),
@@ -99,7 +99,7 @@ impl Link {
             ("styles_forms", has_all_styles || has(UiChunk::Controls)),
             ("styles_rest", has_all_styles || has(UiChunk::Tools)),
             ("ace", self.kind == "#/editor"),
-            ("all.json", is_search),
+            (&search_index, has(UiChunk::Search)),
             ("results", self.kind == "#/experiment/"),
         ];
         let others = others.into_iter().filter(|it| it.1).map(|it| it.0.to_owned());
@@ -108,8 +108,8 @@ impl Link {
         let mut bytes: usize = files.map(|name| sizes.get(&*name)).sum::<Option<_>>()?;
         for chunk in self.chunks.iter().map(String::as_str).chain([MAIN]) {
             let mut multilingual = MULTILINGUAL.iter().filter(|it| self.chunks.contains(**it));
-            let is_multilingual = is_search
-                || multilingual.any(|it| [MAIN, it].contains(&chunk) || precedes(chunk, it));
+            let is_multilingual =
+                multilingual.any(|it| [MAIN, it].contains(&chunk) || precedes(chunk, it));
             for other in Language::ALL.into_iter().filter(|it| is_multilingual || *it == language) {
                 bytes += sizes.get(&*format!("{chunk}.{}.wasm", other.tag())).unwrap_or(&0);
             }

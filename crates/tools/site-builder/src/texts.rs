@@ -1,10 +1,12 @@
-//! Publishes the lessons, the topics' code, the manual and the experiments' recorded results as
-//! files, which `parts.js` fetches.
+//! Publishes the lessons, the topics' code, the manual, the experiments' recorded results and the
+//! search indexes as files, which `parts.js` fetches.
 //!
 //! Each file is a JSON object from names to texts, so a truncated download fails to parse.
 
 use quorate_catalog::{EXAMPLES, Entry, TextFile, entries};
 use quorate_experiment::EXPERIMENTS;
+use quorate_i18n::Language;
+use quorate_search::{index_file, prepare};
 use serde_json::Value;
 
 use crate::site::{Site, hash};
@@ -12,12 +14,13 @@ use crate::site::{Site, hash};
 const PREFIX: &str = "text-";
 /// The end of the name of the file that has every text.
 const BUNDLE: &str = "_all.json";
-/// The start of the name of the file with the recorded results. They are not in the bundle, which
-/// the search downloads.
+/// The start of the name of the file with the recorded results. They are not in the bundle.
 pub(crate) const RESULTS: &str = "results-";
+/// The same for the search indexes.
+pub(crate) const SEARCH: &str = "search-";
 
-/// Adds one file for each text, the bundle and the results. Returns the start of the texts' names.
-/// All share one hash, because a list of hundreds would be part of the first download.
+/// Adds a file for each text and index, the bundle and the results. Returns the start of the texts'
+/// names. All share one hash, because a list of hundreds would be part of the first download.
 pub(crate) fn add(site: &mut Site) -> String {
     let lessons = EXAMPLES.iter().map(|example| example.file);
     let code = entries().filter_map(Entry::code);
@@ -28,7 +31,13 @@ pub(crate) fn add(site: &mut Site) -> String {
     };
     let bundle = json(&files);
     let results = json(&Vec::from_iter(EXPERIMENTS.iter().map(|it| it.recording)));
-    let hash = hash([bundle.as_bytes(), results.as_bytes()]);
+    let indexes = Language::ALL.map(|language| {
+        Value::from_iter([(index_file(language).name, prepare(language))]).to_string()
+    });
+    let hash = hash([&bundle, &results].into_iter().chain(&indexes).map(String::as_bytes));
+    for (language, index) in Language::ALL.into_iter().zip(indexes) {
+        site.add(&format!("{SEARCH}{hash}_{}", suffix(index_file(language))), index);
+    }
     let stem = format!("{PREFIX}{hash}");
     site.add(&format!("{RESULTS}{hash}.json"), results);
     site.add(&format!("{stem}{BUNDLE}"), bundle);

@@ -13,9 +13,9 @@ use crate::steps::step;
 use Part::{Browser, Lint, Models, Native, Wasm};
 use Tier::{Ci, Full, Quick};
 
-/// The packages that only the CI tier tests: the web app's native build, and the tools.
-const CI_PACKAGES: &str =
-    "content-build page-builder quorate-bench quorate-web site-builder translations yew-patch";
+/// The packages that only the CI tier tests: the web app's native build, its search, and the tools.
+const CI_PACKAGES: &str = "content-build page-builder quorate-bench quorate-search quorate-web \
+                           site-builder translations yew-patch";
 const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"];
 
 /// Selects every package except [`CI_PACKAGES`] and xtask, whose tests are the conventions.

@@ -20,7 +20,7 @@ use crate::state::GalleryPage;
 const PRINTING: &str = "data-printing";
 
 /// The URL fragment of an entry, or of the family whose first protocol has this ID.
-pub(in crate::pages::gallery) fn faq_link(id: &str) -> String {
+fn faq_link(id: &str) -> String {
     GalleryPage::Faq.route_with("section", id).fragment()
 }
 

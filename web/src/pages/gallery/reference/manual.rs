@@ -11,7 +11,7 @@ use crate::state::{GalleryPage, Route};
 const ID_PREFIX: &str = "manual-page-";
 
 /// The URL fragment that opens a page at the heading with this ID, or at the top if it is empty.
-pub(in crate::pages::gallery) fn manual_link(name: &str, section: &str) -> String {
+fn manual_link(name: &str, section: &str) -> String {
     let page = GalleryPage::Manual(name);
     if section.is_empty() { page.route() } else { page.route_with("section", section) }.fragment()
 }

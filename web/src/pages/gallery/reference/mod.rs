@@ -28,8 +28,6 @@ use crate::platform::needs::{Needs, use_needs};
 use crate::state::{AppContext, GalleryPage, Route, use_app};
 use crate::widgets::loading_text;
 use concepts::{concept_list, concept_page};
-pub(super) use faq::faq_link;
-pub(super) use manual::manual_link;
 use position::PositionKeeper;
 use protocol::protocol_page;
 use table::ComparisonTable;

@@ -1,25 +1,16 @@
 //! The search page.
 
 mod field;
-mod index;
-mod sources;
-#[cfg(test)]
-mod tests;
-mod tokens;
 
-use quorate_catalog::EXAMPLES;
 use quorate_core::{Language, text, tr};
-use quorate_reference_html::manual;
+use quorate_search::{Hit, Index, index_file};
 use yew::{Html, component, html, use_effect_with, use_memo};
 
 use super::incident::byline;
-use crate::navigation::route_to_step;
 use crate::platform::browser;
-use crate::platform::languages::use_all_languages;
 use crate::platform::needs::{Needs, use_needs};
 use crate::state::{Category, GalleryPage, use_app};
 pub(crate) use field::{HEADER_SEARCH, search_field};
-use index::Document;
 
 /// The element ID of the field that replaces the header's in a narrow window.
 const PAGE_SEARCH: &str = "gallery-search";
@@ -30,12 +21,14 @@ pub(crate) fn SearchPage() -> Html {
     let app = use_app();
     let language = app.language();
     let query = field::query(&app).unwrap_or_default();
-    let has_all_languages = use_all_languages(true);
-    let texts = EXAMPLES.iter().map(|example| example.file).chain(manual::files());
-    let has_texts = use_needs(Some(Needs::texts(texts)));
-    let index = use_memo((has_texts, has_all_languages, language), |_| {
-        has_texts.then(|| sources::index(language))
-    });
+    let file = index_file(language);
+    // The development build has no prepared files, but it embeds all of their sources.
+    #[cfg(not(feature = "split"))]
+    if file.get().is_none() {
+        file.set(quorate_search::prepare(language));
+    }
+    let has_file = use_needs(Some(Needs::texts([file])));
+    let index = use_memo((file, has_file), |(file, _)| Index::read(file.get()?));
     let is_blank = query.trim().is_empty();
     use_effect_with((), move |()| {
         if is_blank {
@@ -45,10 +38,11 @@ pub(crate) fn SearchPage() -> Html {
     });
     let results = (*index).as_ref().map(|index| index.find(&query)).unwrap_or_default();
     let count = results.len();
-    let rows = results.into_iter().map(|(document, paragraph)| row(document, paragraph, language));
+    let rows = results.into_iter().map(|hit| row(hit, language));
     let status = match count {
         0 if is_blank => text!("Try “split brain”, “livelock” or “Figure 8”."),
-        0 if !has_texts => text!("Loading…"),
+        0 if !has_file => text!("Loading…"),
+        0 if index.is_none() => text!("The search index is corrupt."),
         0 => text!("No results. Try fewer words."),
         _ => text!("{count} result" | "{count} results"),
     };
@@ -68,36 +62,42 @@ pub(crate) fn SearchPage() -> Html {
     }
 }
 
-/// The link to a document, or to the lesson step that is its best paragraph.
-fn link(document: &Document, paragraph: usize) -> String {
-    match document.lesson.filter(|_| paragraph > 0) {
-        Some(lesson) => route_to_step(lesson, paragraph).fragment(),
-        None => document.link.clone(),
-    }
-}
-
-fn row(document: &Document, paragraph: usize, language: Language) -> Html {
-    let steps = document.lesson.map(sources::steps).unwrap_or_default();
-    let step = paragraph.checked_sub(1).and_then(|index| steps.get(index));
-    // A lesson's other texts would give away its outcome.
-    let excerpt = match document.lesson {
-        Some(lesson) => lesson.summary().as_str(language),
-        None => document.paragraphs.get(paragraph).map_or("", String::as_str),
-    };
+fn row(hit: Hit<'_>, language: Language) -> Html {
     html! {
         <li>
-            <a href={link(document, paragraph)}>
-                <strong>{ &document.title }</strong>{ " " }
-                <span class="faint">{ &document.context }</span>
-                { document.lesson.and_then(sources::report).map(|it| byline(it, language)) }
-                <span>{ excerpt }</span>
-                if let Some(step) = step {
+            <a href={hit.link()}>
+                <strong>{ hit.page.title }</strong>{ " " }
+                <span class="faint">{ hit.page.context }</span>
+                { hit.incident().map(|it| byline(it, language)) }
+                <span>{ hit.excerpt(language) }</span>
+                if let Some((number, title)) = hit.step() {
                     <small>
-                        { tr!(language, "Step {number}: {title}", number = paragraph,
-                            title = step.heading.as_str(language)) }
+                        { tr!(language, "Step {number}: {title}") }
                     </small>
                 }
             </a>
         </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::{EditorPage, Route};
+
+    #[test]
+    fn every_result_links_to_a_page_of_the_app() {
+        let text = quorate_search::prepare(Language::English);
+        for page in Index::read(&text).expect("the index should be valid").pages() {
+            let route = Route::parse(page.link, "");
+            assert_eq!(route.fragment(), page.link);
+            match route {
+                Route::Gallery(_) => {
+                    assert!(GalleryPage::from_route(&route).is_some(), "{route:?}")
+                }
+                Route::Editor(_) => assert!(EditorPage::from_route(&route).is_some(), "{route:?}"),
+                _ => {}
+            }
+        }
     }
 }

@@ -6,19 +6,18 @@ use quorate_core::Language::{self, Chinese, English};
 use quorate_core::PerLanguage;
 use quorate_reference_html::{CONCEPTS, FAQ};
 
-use super::index::{Document, Index};
-use super::{link, sources};
-use crate::pages::gallery::reference::faq_link;
-use crate::state::GalleryPage;
+use crate::sources::{concept_link, faq_link};
+use crate::{Hit, Index, Page, prepare};
 
-fn find(query: &str, language: Language) -> Vec<(&'static Document, usize)> {
-    static INDEXES: LazyLock<PerLanguage<Index>> =
-        LazyLock::new(|| Language::ALL.map(sources::index));
+fn find(query: &str, language: Language) -> Vec<Hit<'static>> {
+    static INDEXES: LazyLock<PerLanguage<Index<'static>>> = LazyLock::new(|| {
+        Language::ALL.map(|it| Index::read(prepare(it).leak()).expect("the index should be valid"))
+    });
     INDEXES[language].find(query)
 }
 
 fn links(query: &str, language: Language, count: usize) -> Vec<String> {
-    find(query, language).into_iter().take(count).map(|(it, at)| link(it, at)).collect()
+    find(query, language).into_iter().take(count).map(Hit::link).collect()
 }
 
 /// Returns each query of a table, with the parts of its relevant links.
@@ -77,8 +76,8 @@ fn excerpts_answer_common_questions() {
         ("旧任期的日志如何提交", Chinese, "间接"),
         ("脑裂", English, "Split brain is"),
     ] {
-        let results = find(query, language).into_iter().filter(|(it, _)| it.lesson.is_none());
-        let quotes: Vec<_> = results.take(4).filter_map(|(it, at)| it.paragraphs.get(at)).collect();
+        let results = find(query, language).into_iter().filter(|hit| hit.page.lesson.is_none());
+        let quotes: Vec<_> = results.take(4).map(|hit| hit.excerpt(language)).collect();
         if !quotes.iter().any(|excerpt| excerpt.contains(answer)) {
             unanswered.push(format!("{query}: {quotes:?}"));
         }
@@ -91,8 +90,8 @@ fn a_protocol_name_restricts_the_results() {
     for id in quorate_catalog::TABLE_COLUMNS.iter().map(|it| it.protocol).take(4) {
         let query = &format!("{id} node crash");
         let results = find(query, Chinese);
-        let is_other = |it: &Document| !it.protocols.is_empty() && !it.protocols.contains(&id);
-        assert!(results.len() > 3 && !results.iter().any(|(it, _)| is_other(it)), "{query}");
+        let is_other = |it: &Page<'_>| !it.protocols.is_empty() && !it.protocols.contains(&id);
+        assert!(results.len() > 3 && !results.iter().any(|hit| is_other(hit.page)), "{query}");
     }
 }
 
@@ -101,7 +100,7 @@ fn definition_is_ranked_first() {
     for concept in CONCEPTS {
         for language in Language::ALL {
             let first = links(concept.title.get(language), language, 1);
-            assert_eq!(first, [GalleryPage::Concept(concept.id).fragment()]);
+            assert_eq!(first, [concept_link(concept.id)]);
         }
     }
 }
@@ -109,7 +108,7 @@ fn definition_is_ranked_first() {
 /// A wording that another entry outranks belongs to that entry, or is too vague.
 #[test]
 fn every_answer_has_wordings_that_find_it() {
-    let concepts = CONCEPTS.iter().map(|it| (it, "", GalleryPage::Concept(it.id).fragment()));
+    let concepts = CONCEPTS.iter().map(|it| (it, "", concept_link(it.id)));
     let answers = FAQ.iter().map(|it| (&it.text, it.protocols[0], faq_link(it.text.id)));
     let mut misses = Vec::new();
     for (entry, protocol, link) in concepts.chain(answers) {
@@ -156,5 +155,16 @@ fn unrelated_and_empty_queries_find_nothing() {
 fn long_and_unusual_queries_are_accepted() {
     for text in ["日志", "log ", "İs-", "éed ", "ß的_", "ss\u{301}ing+"] {
         assert!(find(&text.repeat(100), English).len() <= 20);
+    }
+}
+
+#[test]
+fn a_malformed_index_is_rejected() {
+    let valid = "#/\tLog\t\t\t1\t1\t\n\u{c}2 1 =\tP 1\t\n\u{c}log\n#\n#\u{c}log\n#";
+    assert_eq!(Index::read(valid).map(|index| index.find("log").len()), Some(1));
+    for (part, damaged) in
+        [("\n#\n#", "\n#\n$"), ("\n#\n#", "\n#\n#\n#"), ("P 1", "P"), ("\u{c}", "")]
+    {
+        assert!(Index::read(&valid.replace(part, damaged)).is_none(), "{damaged:?}");
     }
 }

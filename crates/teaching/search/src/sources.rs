@@ -9,13 +9,7 @@ use quorate_experiment::EXPERIMENTS;
 use quorate_lesson::LessonStep;
 use quorate_reference_html::html::paragraphs;
 use quorate_reference_html::table::row_text;
-use quorate_reference_html::{CONCEPTS, Concept, FAQ, FaqEntry, Reference};
-
-use super::index::{Document, Index};
-use crate::navigation::route_to_example;
-use crate::pages::gallery::reference::{faq_link, manual_link};
-use crate::state::{EditorPage, GalleryPage, Route};
-use crate::widgets::terms_of;
+use quorate_reference_html::{CONCEPTS, Concept, FAQ, FaqEntry, Reference, TERMS};
 
 // The importance of each kind of document. A definition or an overview is the best start.
 const CONCEPT: f32 = 1.25;
@@ -31,19 +25,62 @@ const MANUAL: f32 = 0.6;
 /// The manual's reference pages, which mention nearly every term.
 const APPENDIX: f32 = 0.4;
 
-/// Indexes every document. A query in any language finds it, except in the manual, whose
-/// translations do not correspond paragraph by paragraph.
-pub(super) fn index(language: Language) -> Index {
-    let mut index = Index::default();
+/// A page or section in one language.
+#[derive(Default)]
+pub(crate) struct Document {
+    pub(crate) link: String,
+    pub(crate) title: String,
+    /// The protocol or page that the document belongs to, and its kind.
+    pub(crate) context: String,
+    pub(crate) paragraphs: Vec<String>,
+    /// Other names for the subject of the paragraph with this index. The first paragraph stands for
+    /// the whole document. Like the keywords, they are never displayed.
+    pub(crate) synonyms: Vec<(usize, &'static str)>,
+    /// Related terms, in the same form.
+    pub(crate) keywords: Vec<(usize, &'static str)>,
+    /// The questions that the document answers.
+    pub(crate) wordings: Vec<&'static str>,
+    /// The IDs of the protocols that the document is about.
+    pub(crate) protocols: Vec<&'static str>,
+    /// A factor for the score, which is higher for a better place to start reading.
+    pub(crate) importance: f32,
+    /// True for a section of the manual, whose headings are not subjects.
+    pub(crate) is_manual: bool,
+    /// The lesson, whose steps are the paragraphs after the first.
+    pub(crate) lesson: Option<CatalogExample>,
+}
+
+/// Visits every document with its translations. The manual has none here, because they do not
+/// correspond paragraph by paragraph.
+pub(crate) fn for_each_document(language: Language, mut visit: impl FnMut(&Document, &[Document])) {
     for source in [reference, lessons, practice, pages, bugs] {
         let others = Language::ALL.into_iter().filter(|it| *it != language);
         let mut others: Vec<_> = others.map(|it| source(it).into_iter()).collect();
         for document in source(language) {
-            index.add(document, &Vec::from_iter(others.iter_mut().filter_map(Iterator::next)));
+            visit(&document, &Vec::from_iter(others.iter_mut().filter_map(Iterator::next)));
         }
     }
-    manual(language).into_iter().for_each(|document| index.add(document, &[]));
-    index
+    manual(language).iter().for_each(|document| visit(document, &[]));
+}
+
+/// The URL fragment of a lesson, or of its step with this number.
+pub(crate) fn lesson_link(lesson: CatalogExample, step: Option<usize>) -> String {
+    let id = lesson.id;
+    match (lesson.group, step) {
+        (CatalogExample::INCIDENT, None) => format!("#/gallery/incident/{id}"),
+        (CatalogExample::COURSE, None) => format!("#/learn/{id}"),
+        (CatalogExample::COURSE, Some(step)) => format!("#/learn/{id}?stop={step}"),
+        (group, None) => format!("#/lab?preset={group}/{id}"),
+        (group, Some(step)) => format!("#/lab?preset={group}/{id}&stop={step}"),
+    }
+}
+
+pub(crate) fn concept_link(id: &str) -> String {
+    format!("#/gallery/concepts/{id}")
+}
+
+pub(crate) fn faq_link(id: &str) -> String {
+    format!("#/gallery/faq?section={id}")
 }
 
 fn document(
@@ -92,7 +129,7 @@ fn lesson(example: CatalogExample, language: Language) -> Document {
     let topic = protocol.and_then(Entry::topic).into_iter().flat_map(|it| it.keywords.split(','));
     let headings = steps(example).iter().map(|step| step.heading.as_str(language));
     let names = report.into_iter().flat_map(|it| [it.report.system, it.report.number]);
-    let (link, title) = (route_to_example(example).fragment(), example.title().as_str(language));
+    let (link, title) = (lesson_link(example, None), example.title().as_str(language));
     Document {
         synonyms: of_document(names).chain(example.keywords()).collect(),
         keywords: of_document(topic).chain((1..).zip(headings)).collect(),
@@ -103,13 +140,12 @@ fn lesson(example: CatalogExample, language: Language) -> Document {
     }
 }
 
-/// The search page has fetched every lesson.
-pub(super) fn steps(example: CatalogExample) -> &'static [LessonStep] {
+pub(crate) fn steps(example: CatalogExample) -> &'static [LessonStep] {
     example.try_lesson().map_or(&[], |lesson| &lesson.steps)
 }
 
 /// The incident that a lesson replays.
-pub(super) fn report(example: CatalogExample) -> Option<&'static Incident> {
+pub(crate) fn report(example: CatalogExample) -> Option<&'static Incident> {
     incident(example.id).filter(|_| example.group == CatalogExample::INCIDENT)
 }
 
@@ -119,7 +155,7 @@ fn reference(language: Language) -> Vec<Document> {
         let (title, page_title) = (row.title.as_str(language), tr!(language, "Comparison table"));
         Document {
             protocols: TABLE_COLUMNS.iter().map(|it| it.protocol).collect(),
-            ..document(GalleryPage::Table.fragment(), title, page_title, [row_text(row, language)])
+            ..document("#/gallery/table".to_owned(), title, page_title, [row_text(row, language)])
         }
     });
     let sections = families().flat_map(Family::subjects).flat_map(|it| sections(it, language));
@@ -128,10 +164,12 @@ fn reference(language: Language) -> Vec<Document> {
 
 fn concept(concept: &Concept, language: Language) -> Document {
     let html = [concept.definition, concept.explanation].map(|it| it.get(language)).concat();
-    let (link, title) = (GalleryPage::Concept(concept.id).fragment(), concept.title.get(language));
+    let (link, title) = (concept_link(concept.id), concept.title.get(language));
+    let terms = TERMS.iter().filter(|(id, _)| *id == concept.id);
+    let terms = terms.flat_map(|(_, terms)| terms[language].split(',').map(str::trim));
     let keywords = concept.keywords.get(language).split_terminator(',');
     Document {
-        synonyms: of_document(terms_of(concept.id, language).chain(keywords)).collect(),
+        synonyms: of_document(terms.chain(keywords)).collect(),
         wordings: concept.wordings.get(language).split_terminator('|').chain([title]).collect(),
         importance: CONCEPT,
         ..document(link, title, tr!(language, "Concepts"), paragraphs(&html))
@@ -154,14 +192,14 @@ fn answer(entry: &FaqEntry, language: Language) -> Document {
 fn sections(subject: Entry, language: Language) -> impl Iterator<Item = Document> {
     let sections = Reference::find(subject.id).map(|it| it.sections).unwrap_or_default();
     sections.iter().map(move |section| {
-        let page = GalleryPage::Section { protocol: subject.id, section: section.id };
+        let link = format!("#/gallery/protocol/{}/section/{}", subject.id, section.id);
         let context = [subject.title().as_str(language), tr!(language, "Reference")].join(" · ");
         let html = [section.html].into_iter().chain(section.after_diagram);
         let text = html.flat_map(|html| paragraphs(html.get(language)));
         Document {
             protocols: vec![subject.id],
             importance: REFERENCE,
-            ..document(page.fragment(), section.title.get(language), &context, text)
+            ..document(link, section.title.get(language), &context, text)
         }
     })
 }
@@ -169,13 +207,13 @@ fn sections(subject: Entry, language: Language) -> impl Iterator<Item = Document
 fn manual(language: Language) -> Vec<Document> {
     let documents = quorate_reference_html::manual::pages().into_iter().flat_map(|page| {
         page.sections(language).map(move |section| {
-            let (id, parent) = match section.level {
-                1 => ("", tr!(language, "Manual" as share)),
-                _ => (section.id, page.title(language)),
+            let (query, parent) = match section.level {
+                1 => (String::new(), tr!(language, "Manual" as share)),
+                _ => (format!("?section={}", section.id), page.title(language)),
             };
             let text = paragraphs(&section.html.replace("</pre>", "</p>"));
             let importance = if page.name.starts_with("reference/") { APPENDIX } else { MANUAL };
-            let link = manual_link(page.name, id);
+            let link = format!("#/gallery/manual/{}{query}", page.name);
             Document { importance, is_manual: true, ..document(link, section.title, parent, text) }
         })
     });
@@ -184,17 +222,16 @@ fn manual(language: Language) -> Vec<Document> {
 
 fn practice(language: Language) -> Vec<Document> {
     let templates = templates().map(|it| {
-        let link = EditorPage::Template(it.id).fragment();
+        let link = format!("#/editor/template/{}", it.id);
         document(link, it.title(language), tr!(language, "Template"), [it.summary(language)])
     });
     let exercises = exercises().map(|it| Document {
         protocols: vec![it.protocol()],
         ..summary(it.fragment(), [it.title, phrase!("Exercise"), it.task], language)
     });
-    // The labs' own list would add their tests to this chunk.
     let labs = WEEKS.iter().filter_map(|week| {
         let lab = week.lab.as_ref()?;
-        let link = EditorPage::Step(lab.steps.first()?).fragment();
+        let link = format!("#/editor/labs/{}", lab.steps.first()?);
         Some(summary(link, [lab.title, phrase!("Lab"), week.title], language))
     });
     templates.chain(exercises).chain(labs).collect()
@@ -203,7 +240,7 @@ fn practice(language: Language) -> Vec<Document> {
 fn pages(language: Language) -> Vec<Document> {
     let protocols = families().flat_map(|family| {
         family.subjects().map(move |it| {
-            let link = GalleryPage::Lessons(it.id).fragment();
+            let link = format!("#/gallery/lessons/{}", it.id);
             Document {
                 keywords: of_document([it.id, family.title.as_str(language)]).collect(),
                 protocols: vec![it.id],
@@ -213,7 +250,7 @@ fn pages(language: Language) -> Vec<Document> {
         })
     });
     let experiments = EXPERIMENTS.iter().map(|it| {
-        let link = Route::Experiment(it.id.to_owned(), String::new()).fragment();
+        let link = format!("#/experiment/{}", it.id);
         summary(link, [it.title, phrase!("Experiments"), it.description], language)
     });
     let tabs = SITE_SECTIONS.iter().flat_map(|section| {
@@ -226,10 +263,10 @@ fn pages(language: Language) -> Vec<Document> {
 }
 
 fn bugs(language: Language) -> Vec<Document> {
-    let new = |page: GalleryPage<'_>, bug: &'static str, phrases: [&'static Phrase<0>; 2]| {
+    let new = |link: String, bug: &'static str, phrases: [&'static Phrase<0>; 2]| {
         let [protocol, text] = phrases.map(|phrase| phrase.as_str(language));
         let title = text!("Injected bug {bug}").render(language);
-        document(page.fragment(), &title, protocol, [text])
+        document(link, &title, protocol, [text])
     };
     let documents = entries().flat_map(|entry| {
         entry.correct_rules().into_iter().map(move |(bug, rule)| {
@@ -237,10 +274,11 @@ fn bugs(language: Language) -> Vec<Document> {
             // Only the interpreter knows the description of a topic's bug.
             let (page, text) =
                 match find(protocol).and_then(|it| it.meta().bugs.iter().find(|it| it.id == bug)) {
-                    Some(found) => (GalleryPage::Rule { protocol, bug }, found.description),
-                    None => (GalleryPage::Protocol { protocol, bug }, rule),
+                    Some(found) => ("rules", found.description),
+                    None => ("protocol", rule),
                 };
-            Document { protocols: vec![protocol], ..new(page, bug, [entry.title(), text]) }
+            let link = format!("#/gallery/{page}/{protocol}/{bug}");
+            Document { protocols: vec![protocol], ..new(link, bug, [entry.title(), text]) }
         })
     });
     documents.collect()

@@ -1,4 +1,4 @@
-//! An inverted index, and the ranking of its documents.
+//! Ranks the documents for a query.
 //!
 //! A document scores by its names and its best paragraph. Each token of the query counts by how
 //! rare it is, and counts less unless it is a *subject*: a term in a title, keyword or identifier
@@ -9,15 +9,13 @@
 //! If the query is a question, the *answers* come first: the documents with a wording that by
 //! itself matches most of the query.
 
-use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
-use quorate_catalog::CatalogExample;
 use quorate_reference_html::VOCABULARY;
 
-use super::tokens::{
-    Token, for_each_term, identifiers, is_question, name_key, normalize, protocol_names,
-    specific_part, stem, tokens,
+use crate::index::{Field, Hit, Index, Page};
+use crate::tokens::{
+    Token, is_question, name_key, normalize, protocol_names, specific_part, stem, tokens,
 };
 
 const RESULTS_MAX: usize = 20;
@@ -26,7 +24,7 @@ const TOKENS_MAX: usize = 32;
 /// The share of the query's weight that a result must match, unless a protocol is named.
 const COVERAGE_MIN: f32 = 0.4;
 /// How a match in a title or a wording compares with one in a paragraph.
-const TITLE_WEIGHT: f32 = 2.0;
+pub(crate) const TITLE_WEIGHT: f32 = 2.0;
 /// What a match of two adjacent tokens adds to the matches of both.
 const PAIR_BONUS: f32 = 0.4;
 /// What a document gains if many of its paragraphs, with its names, match the whole query.
@@ -48,53 +46,6 @@ const VARIANT_FACTOR: f32 = 0.75;
 const ANSWER_COVERAGE_MIN: f32 = 0.5;
 /// The number of answers that can move ahead. The third place goes to the best other result.
 const ANSWERS_MAX: usize = 2;
-
-/// A page or section in one language.
-#[derive(Default)]
-pub(super) struct Document {
-    pub(super) link: String,
-    pub(super) title: String,
-    /// The protocol or page that the document belongs to, and its kind.
-    pub(super) context: String,
-    pub(super) paragraphs: Vec<String>,
-    /// Other names for the subject of the paragraph with this index. The first paragraph stands for
-    /// the whole document. Like the keywords, they are never displayed.
-    pub(super) synonyms: Vec<(usize, &'static str)>,
-    /// Related terms, in the same form.
-    pub(super) keywords: Vec<(usize, &'static str)>,
-    /// The questions that the document answers.
-    pub(super) wordings: Vec<&'static str>,
-    /// The IDs of the protocols that the document is about.
-    pub(super) protocols: Vec<&'static str>,
-    /// A factor for the score, which is higher for a better place to start reading.
-    pub(super) importance: f32,
-    /// True for a section of the manual, whose headings are not subjects.
-    pub(super) is_manual: bool,
-    /// The lesson, whose steps are the paragraphs after the first.
-    pub(super) lesson: Option<CatalogExample>,
-}
-
-/// A text of a document.
-enum Field {
-    /// A text that describes the next paragraph or, before the first, the whole document. `weight`
-    /// compares a match with one in a paragraph, and counts again if the query has the same `key`.
-    Name { weight: f32, key: Option<String>, token_count: usize },
-    /// A question that the whole document answers.
-    Wording { token_count: usize },
-    /// A paragraph, by its index, with the strength of a match in it.
-    Paragraph { index: usize, strength: f32 },
-}
-
-#[derive(Default)]
-pub(super) struct Index {
-    /// Each document, with its range of `fields`, and whether it is a comparison.
-    documents: Vec<(Document, Range<usize>, bool)>,
-    fields: Vec<Field>,
-    /// The fields that contain each term.
-    postings: HashMap<String, Vec<usize>>,
-    /// The terms that the teaching material is about.
-    subjects: HashSet<String>,
-}
 
 /// The parts of a query that a field contains. Bit `i` stands for token `i`.
 #[derive(Clone, Copy, Default)]
@@ -124,98 +75,33 @@ struct Query {
     matches: Vec<Match>,
 }
 
-impl Index {
-    /// Adds a document, which a query can also find through its translations. Their paragraphs
-    /// must correspond to its own.
-    pub(super) fn add(&mut self, document: Document, translations: &[Document]) {
-        let start = self.fields.len();
-        let versions = || [&document].into_iter().chain(translations);
-        for version in versions() {
-            self.add_name(&version.title, TITLE_WEIGHT, true);
-            // Many documents share a context, so matching all of it singles none out.
-            self.add_name(&version.context, 1.6, false);
-        }
-        if !document.is_manual {
-            versions().for_each(|it| self.add_subjects(it));
-        }
-        let versus = self.postings.get(VERSUS).and_then(|fields| fields.last());
-        let is_comparison = document.protocols.len() > 1 && versus.is_some_and(|it| *it >= start);
-        for (name, _) in VOCABULARY.names.iter().filter(|it| document.protocols.contains(&it.1)) {
-            self.add_name(name, 1.6, false);
-        }
-        for wording in versions().flat_map(|it| &it.wordings) {
-            let wording = specific_part(&normalize(wording));
-            let tokens = tokens(&wording);
-            self.add_field(&tokens, Field::Wording { token_count: tokens.len() });
-        }
-        for index in 0..document.paragraphs.len().max(1) {
-            let synonyms = versions().flat_map(|it| &it.synonyms).map(|it| (it, 1.9));
-            let keywords = versions().flat_map(|it| &it.keywords).map(|it| (it, 1.2));
-            for ((_, name), weight) in synonyms.chain(keywords).filter(|it| it.0.0 == index) {
-                self.add_name(name, weight, true);
-            }
-            // A paragraph includes its translations, because a query can mix languages.
-            let texts = versions().filter_map(|it| it.paragraphs.get(index));
-            let texts: Vec<_> = texts.map(|it| it.to_lowercase()).collect();
-            let text = texts.join("\n");
-            let tokens = tokens(&text);
-            let length = tokens.len() as f32 / texts.len().max(1) as f32 / PARAGRAPH_TOKENS;
-            let strength = (1.0 / (0.75 + 0.25 * length)).min(1.0);
-            self.add_field(&tokens, Field::Paragraph { index, strength });
-        }
-        self.documents.push((document, start..self.fields.len(), is_comparison));
-    }
-
-    fn add_subjects(&mut self, document: &Document) {
-        let terms = document.synonyms.iter().chain(&document.keywords).map(|it| it.1);
-        let identifiers = document.paragraphs.iter().flat_map(|it| identifiers(it));
-        for name in [&*document.title].into_iter().chain(terms).chain(identifiers) {
-            let name = specific_part(&normalize(name));
-            for_each_term(&tokens(&name), |term| _ = self.subjects.insert(term.to_owned()));
-        }
-    }
-
-    fn add_name(&mut self, name: &str, weight: f32, has_key: bool) {
-        let name = normalize(name);
-        let specific = specific_part(&name);
-        let specific = tokens(&specific);
-        let key = has_key.then(|| name_key(&specific));
-        self.add_field(&tokens(&name), Field::Name { weight, key, token_count: specific.len() });
-    }
-
-    fn add_field(&mut self, tokens: &[Token<'_>], field: Field) {
-        let id = self.fields.len();
-        self.fields.push(field);
-        for_each_term(tokens, |term| match self.postings.get_mut(term) {
-            Some(fields) if fields.last() == Some(&id) => {}
-            Some(fields) => fields.push(id),
-            None => _ = self.postings.insert(term.to_owned(), vec![id]),
-        });
-    }
-
-    /// Returns the best documents, each with the index of its best paragraph.
-    pub(super) fn find(&self, text: &str) -> Vec<(&Document, usize)> {
+impl Index<'_> {
+    /// Returns the best results for a query.
+    pub fn find(&self, text: &str) -> Vec<Hit<'_>> {
         let query = self.query(text);
-        let scored = self.documents.iter().filter_map(|(document, fields, is_comparison)| {
-            let mut factor = document.importance * query.relevance(document, fields.clone())?;
-            if *is_comparison && query.asks_for_comparison {
+        let versus = self.texts.texts_with(VERSUS);
+        let scored = self.pages.iter().filter_map(|page| {
+            let mut factor = page.importance * query.relevance(page)?;
+            let is_comparison =
+                page.protocols.len() > 1 && versus.iter().any(|it| page.headings.contains(it));
+            if is_comparison && query.asks_for_comparison {
                 factor *= COMPARISON_FACTOR;
             }
-            let (score, paragraph) = self.score(&query, fields.clone())?;
-            let is_answer = self.is_answer(&query, fields.clone());
-            Some((score * factor, document, paragraph, is_answer))
+            let (score, paragraph) = self.score(&query, page.fields.clone())?;
+            let is_answer = self.is_answer(&query, page.fields.clone());
+            Some((score * factor, Hit { page, paragraph }, is_answer))
         });
         let mut scored: Vec<_> = scored.collect();
         scored.sort_by(|a, b| b.0.total_cmp(&a.0));
         let answer_count = if is_question(text) { ANSWERS_MAX } else { 0 };
         let answers = scored.iter().filter(|(.., is_answer)| *is_answer).take(answer_count);
-        let mut results: Vec<(&Document, usize)> = Vec::new();
-        for &(_, document, paragraph, _) in answers.chain(&scored) {
-            if results.len() < RESULTS_MAX && results.iter().all(|it| it.0.link != document.link) {
-                results.push((document, paragraph));
+        let mut hits: Vec<Hit<'_>> = Vec::new();
+        for &(_, hit, _) in answers.chain(&scored) {
+            if hits.len() < RESULTS_MAX && hits.iter().all(|it| it.page.link != hit.page.link) {
+                hits.push(hit);
             }
         }
-        results
+        hits
     }
 
     fn query(&self, text: &str) -> Query {
@@ -235,11 +121,11 @@ impl Index {
         let mut matches = vec![Match::default(); self.fields.len()];
         let mut weights = Vec::new();
         for (index, token) in tokens.iter().enumerate() {
-            let fields = match self.postings.get(stem(token.text)) {
-                Some(fields) => fields,
-                None if index + 1 == tokens.len() => self.completion(token),
-                None => &[][..],
-            };
+            let mut fields = self.texts.texts_with(stem(token.text));
+            // The last word may still be incomplete.
+            if fields.is_empty() && index + 1 == tokens.len() {
+                fields = self.texts.texts_with_completion(stem(token.text));
+            }
             // An unknown word says no more about the subject than a rare one.
             let rarity = (1.0 + self.fields.len() as f32 / (fields.len() + 20) as f32).ln();
             // Most Chinese words have two characters.
@@ -258,9 +144,9 @@ impl Index {
             }
             if token.is_adjacent {
                 let pair = [tokens[index - 1].text, token.text].concat();
-                for field in self.postings.get(stem(&pair)).into_iter().flatten() {
-                    matches[*field].tokens |= 0b11 << (index - 1);
-                    matches[*field].pairs |= 1 << index;
+                for field in self.texts.texts_with(stem(&pair)) {
+                    matches[field].tokens |= 0b11 << (index - 1);
+                    matches[field].pairs |= 1 << index;
                 }
             }
         }
@@ -283,14 +169,6 @@ impl Index {
             || index.checked_sub(1).is_some_and(is_pair)
     }
 
-    /// The fields with the most common term that starts with a word that is still being typed.
-    #[expect(clippy::disallowed_methods, reason = "the maximum does not depend on the order")]
-    fn completion(&self, token: &Token<'_>) -> &[usize] {
-        let terms = self.postings.iter().filter(|(term, _)| term.starts_with(stem(token.text)));
-        let best = terms.max_by_key(|(term, fields)| (fields.len(), *term));
-        best.map_or(&[], |(_, fields)| fields)
-    }
-
     /// True if one of a document's wordings matches most of the query, apart from protocol names.
     fn is_answer(&self, query: &Query, fields: Range<usize>) -> bool {
         let names = query.names.iter().fold(0, |all, (tokens, _)| all | tokens);
@@ -309,18 +187,19 @@ impl Index {
             match field {
                 Field::Name { weight, key, token_count } => {
                     local.raise(*found, found.strength_in_name(*weight, *token_count));
-                    if key.as_ref().is_some_and(|key| !key.is_empty() && query.keys.contains(key)) {
+                    if !key.is_empty() && query.keys.contains(key) {
                         local.exact_bonus = local.exact_bonus.max(*weight);
                     }
                 }
                 Field::Wording { token_count } => {
                     local.raise(*found, found.strength_in_name(TITLE_WEIGHT, *token_count));
                 }
-                Field::Paragraph { index, strength } => {
+                Field::Paragraph { index, token_count } => {
                     if *index == 0 {
                         whole = local;
                     }
-                    local.raise(*found, *strength);
+                    let length = token_count / PARAGRAPH_TOKENS;
+                    local.raise(*found, (1.0 / (0.75 + 0.25 * length)).min(1.0));
                     let (score, coverage) = local.rate(&query.weights);
                     if score > best.0 {
                         best = (score, coverage, *index);
@@ -358,16 +237,16 @@ impl Query {
     }
 
     /// The share of the named protocols that a document concerns, or `None` if it concerns none.
-    fn relevance(&self, document: &Document, fields: Range<usize>) -> Option<f32> {
+    fn relevance(&self, page: &Page<'_>) -> Option<f32> {
         if self.names.is_empty() {
             return Some(1.0);
         }
-        let is_about = |id: &&str| document.protocols.contains(id);
+        let is_about = |id: &&str| page.protocols.contains(id);
         let mut total = 0.0;
         for (tokens, ids) in &self.names {
             let preferred = ids.iter().find(|id| VOCABULARY.preferred.contains(id));
-            if document.protocols.is_empty() {
-                let matches = &self.matches[fields.clone()];
+            if page.protocols.is_empty() {
+                let matches = &self.matches[page.fields.clone()];
                 total += f32::from(matches.iter().any(|it| it.tokens & tokens == *tokens));
             } else if ids.iter().any(is_about) {
                 total += if preferred.is_none_or(is_about) { 1.0 } else { VARIANT_FACTOR };

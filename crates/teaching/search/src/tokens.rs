@@ -7,14 +7,14 @@
 use quorate_reference_html::VOCABULARY;
 
 /// A word in lowercase, or a Chinese character.
-pub(super) struct Token<'a> {
-    pub(super) text: &'a str,
+pub(crate) struct Token<'a> {
+    pub(crate) text: &'a str,
     /// True if no punctuation separates the token from the previous one.
-    pub(super) is_adjacent: bool,
+    pub(crate) is_adjacent: bool,
 }
 
 impl Token<'_> {
-    pub(super) fn is_word(&self) -> bool {
+    pub(crate) fn is_word(&self) -> bool {
         !self.text.starts_with(is_ideograph)
     }
 }
@@ -44,24 +44,24 @@ fn replace(mut text: String, phrases: &[(&str, &str)]) -> String {
 }
 
 /// Converts a query or a name to lowercase and to the glossary's terms.
-pub(super) fn normalize(text: &str) -> String {
+pub(crate) fn normalize(text: &str) -> String {
     replace(text.to_lowercase(), VOCABULARY.spellings)
 }
 
 /// Drops the filler of a normalized text, unless nothing would remain.
-pub(super) fn specific_part(text: &str) -> String {
+pub(crate) fn specific_part(text: &str) -> String {
     let specific = replace(text.to_owned(), VOCABULARY.filler);
     if tokens(&specific).is_empty() { text.to_owned() } else { specific }
 }
 
 /// True if a query is phrased as a question.
-pub(super) fn is_question(query: &str) -> bool {
+pub(crate) fn is_question(query: &str) -> bool {
     let query = query.to_lowercase();
     replace(query.clone(), VOCABULARY.question_words) != query
 }
 
 /// Returns each protocol name in a normalized text, with the IDs of the protocols that have it.
-pub(super) fn protocol_names(text: &str) -> Vec<(&'static str, Vec<&'static str>)> {
+pub(crate) fn protocol_names(text: &str) -> Vec<(&'static str, Vec<&'static str>)> {
     let (mut rest, mut names) = (text.to_owned(), Vec::new());
     for entries in VOCABULARY.names.chunk_by(|a, b| a.0 == b.0) {
         // Remove the name, so that a shorter name within it does not count.
@@ -75,7 +75,7 @@ pub(super) fn protocol_names(text: &str) -> Vec<(&'static str, Vec<&'static str>
 }
 
 /// Splits a lowercase text, and drops English stop words.
-pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
+pub(crate) fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     let (mut rest, mut is_adjacent) = (text, false);
     while let Some(first) = rest.chars().next() {
@@ -98,24 +98,10 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
 }
 
 /// The names of a text's messages and variables, such as `RequestVote` and `lastApplied`.
-pub(super) fn identifiers(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn identifiers(text: &str) -> impl Iterator<Item = &str> {
     let is_hump = |pair: &[u8]| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase();
     let words = text.split(|it: char| !it.is_ascii_alphanumeric());
     words.filter(move |word| word.as_bytes().windows(2).any(is_hump))
-}
-
-/// Visits the stem of each token, and of each pair of adjacent tokens.
-pub(super) fn for_each_term(tokens: &[Token<'_>], mut visit: impl FnMut(&str)) {
-    let (mut previous, mut pair) = ("", String::new());
-    for token in tokens {
-        visit(stem(token.text));
-        if token.is_adjacent {
-            pair.clear();
-            pair.extend([previous, token.text]);
-            visit(stem(&pair));
-        }
-        previous = token.text;
-    }
 }
 
 #[rustfmt::skip]
@@ -125,12 +111,20 @@ fn is_stop_word(word: &str) -> bool {
         | "to" | "what" | "when" | "who" | "why" | "with")
 }
 
+/// The words whose stem no suffix rule finds.
+pub(crate) const IRREGULAR_STEMS: &[(&str, &str)] = &[
+    ("die", "crash"),
+    ("died", "crash"),
+    ("dies", "crash"),
+    ("killed", "crash"),
+    ("failure", "fail"),
+    ("failures", "fail"),
+];
+
 /// Removes suffixes until none is left, so that "committed" and "commits" have the same stem.
-pub(super) fn stem(mut word: &str) -> &str {
-    match word {
-        "die" | "died" | "dies" | "killed" => return "crash",
-        "failure" | "failures" => return "fail",
-        _ => {}
+pub(crate) fn stem(mut word: &str) -> &str {
+    if let Some((_, stem)) = IRREGULAR_STEMS.iter().find(|(irregular, _)| *irregular == word) {
+        return stem;
     }
     loop {
         let suffix_length = match word.as_bytes() {
@@ -150,6 +144,6 @@ pub(super) fn stem(mut word: &str) -> &str {
 }
 
 /// Returns a key that is equal for two names that differ only in spaces, case or an ending.
-pub(super) fn name_key<'a>(tokens: impl IntoIterator<Item = &'a Token<'a>>) -> String {
+pub(crate) fn name_key<'a>(tokens: impl IntoIterator<Item = &'a Token<'a>>) -> String {
     stem(&tokens.into_iter().map(|token| token.text).collect::<String>()).to_owned()
 }
