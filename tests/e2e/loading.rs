@@ -98,8 +98,25 @@ fn help_can_be_requested_before_it_loads() {
     let page = builder.with_script(&delay_fetch("_rest.wasm")).open();
     page.wait_for_step("raft/partition", 3);
     page.press("?");
+    page.wait_for_text("Loading…");
     page.evaluate("release()");
     page.find("dialog", "Help");
+}
+
+#[test]
+fn a_waiting_panel_says_so() {
+    for (chunk, button, place) in [
+        ("_panels.wasm", "#tab-algorithm", "#panel [aria-busy]"),
+        ("_panels.wasm", "#setup", "#setup-panel [aria-busy]"),
+        ("_tools.wasm", "#setup", ".notices.is-floating"),
+    ] {
+        let page =
+            PageBuilder::new("#/lab?s=1.totem~500.end").with_script(&delay_fetch(chunk)).open();
+        page.select(button).click();
+        assert_eq!(page.select(place).text(), "Loading…");
+        page.evaluate("release()");
+        page.wait_until("the content", &format!("return !document.querySelector('{place}')"));
+    }
 }
 
 #[test]

@@ -16,7 +16,7 @@ use crate::platform::browser::{self, use_media_query};
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::platform::priority::Priority;
 use crate::state::{AppAction, AppContext, Route};
-use crate::widgets::loading;
+use crate::widgets::{loading, loading_notice};
 use header::{Header, use_help_shortcut};
 
 /// The root component.
@@ -99,12 +99,19 @@ pub(crate) fn App() -> Html {
                 if !is_embedded {
                     <Deferred part={DeferredComponent::PageTitle} priority={Priority::Background} />
                     <Deferred part={DeferredComponent::FileDrop} priority={Priority::Background} />
-                    <Deferred part={DeferredComponent::Help}
-                        priority={Priority::when_shown(app.help.is_some())} />
+                    { help(&app) }
                 }
             </div>
         </ContextProvider<AppContext>>
     }
+}
+
+/// The help dialog, which loads in the background unless the user has opened it.
+fn help(app: &AppContext) -> Html {
+    let is_open = app.help.is_some();
+    let fallback = if is_open { loading_notice(app.language()) } else { Html::default() };
+    let priority = Priority::when_shown(is_open);
+    html! { <Deferred part={DeferredComponent::Help} {priority} {fallback} /> }
 }
 
 /// Focuses the cluster view. The skip link's default action is prevented because it would overwrite

@@ -16,3 +16,12 @@ pub(crate) fn loading(language: Language) -> Html {
 pub(crate) fn loading_text(language: Language) -> Html {
     html! { <p aria-busy="true">{ tr!(language, "Loading…") }</p> }
 }
+
+/// The placeholder for a dialog or a card, which has no place in the page yet.
+pub(crate) fn loading_notice(language: Language) -> Html {
+    html! {
+        <div class="notices is-floating" role="status">
+            <p class="notice">{ tr!(language, "Loading…") }</p>
+        </div>
+    }
+}

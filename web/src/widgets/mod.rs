@@ -31,7 +31,7 @@ pub(crate) use fields::{
     NumberField, Select, SelectField, Switch, TextField, ValidatedField, edit,
 };
 pub(crate) use icon::{Icon, icon};
-pub(crate) use loading::{loading, loading_text};
+pub(crate) use loading::{loading, loading_notice, loading_text};
 pub(crate) use local_link_warning::LocalLinkWarning;
 pub(crate) use menu_keyboard::{focus_first_item, menu_keyboard};
 pub(crate) use picture::Picture;

@@ -11,7 +11,7 @@ use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{current_example, example_name, week_link};
 use crate::simulator::panels::SETUP_BUTTON_ID;
 use crate::state::{AppAction, Panel, SetupTab};
-use crate::widgets::{HEADER_TITLE, Icon, Portal, icon};
+use crate::widgets::{HEADER_TITLE, Icon, Portal, icon, loading_notice};
 
 /// Shows the controls that choose and configure a run. A lesson shows its title instead, and offers
 /// Setup only with its details.
@@ -43,7 +43,8 @@ pub(crate) fn RunControls() -> Html {
             </Portal>
             if sim.app.setup.is_some() {
                 <ContextProvider<SimulatorContext> context={active_side}>
-                    <Deferred part={DeferredComponent::Setup} />
+                    <Deferred part={DeferredComponent::Setup}
+                        fallback={loading_notice(sim.language())} />
                 </ContextProvider<SimulatorContext>>
             }
         </>

@@ -39,7 +39,7 @@ use crate::simulator::rendering::ClusterRenderer;
 use crate::simulator::timeline::{Announcer, Timeline};
 use crate::simulator::use_simulation::{FollowsClock, use_now, use_pending_seek, use_simulation};
 use crate::state::{AppAction, AppContext, Notice, Side, Source, use_app};
-use crate::widgets::loading;
+use crate::widgets::{loading, loading_notice};
 use url_sync::UrlSync;
 
 /// The simulator page for the run specified in the URL. The previous run stays visible until the
@@ -155,7 +155,8 @@ fn SessionView(props: &SessionViewProps) -> Html {
             } else {
                 <ContextProvider<Viewer> context={viewer.clone()}>
                     if viewer.shown.is_some() {
-                        <Deferred part={DeferredComponent::Counterexample} />
+                        <Deferred part={DeferredComponent::Counterexample}
+                            fallback={loading(app.language())} />
                     } else {
                         <SimulatorLayout />
                     }
@@ -241,7 +242,8 @@ fn page_classes(sim: &SimulatorContext) -> Classes {
 fn task_panel(sim: &SimulatorContext) -> Html {
     html! {
         if sim.app.run.is_editing {
-            <Deferred part={DeferredComponent::LessonEditor} />
+            <Deferred part={DeferredComponent::LessonEditor}
+                fallback={loading_notice(sim.language())} />
         } else if sim.mode() == Mode::Exercise {
             // A goal's deadline passes between events.
             <FollowsClock><Deferred part={DeferredComponent::Exercise} /></FollowsClock>

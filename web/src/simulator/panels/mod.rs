@@ -27,7 +27,7 @@ use crate::simulator::cluster_view::{NARROW_SCREEN_QUERY, TablePlace, has_main_t
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::use_simulation::FollowsClock;
 use crate::state::{AppAction, Panel, Selection, Side};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, icon, loading_text};
 pub(crate) use algorithm::AlgorithmPanel;
 pub(crate) use check_badge::CheckBadge;
 pub(crate) use events::EventsPanel;
@@ -82,8 +82,8 @@ pub(crate) fn SidePanel() -> Html {
     }
 }
 
-fn deferred(part: DeferredComponent) -> Html {
-    html! { <Deferred {part} fallback={html! { <div aria-busy="true" /> }} /> }
+fn deferred(sim: &SimulatorContext, part: DeferredComponent) -> Html {
+    html! { <Deferred {part} fallback={loading_text(sim.language())} /> }
 }
 
 /// Renders the selected tab's content. In a side-by-side comparison, the tab shows one protocol at
@@ -104,14 +104,14 @@ fn content(sim: &SimulatorContext, is_collapsed: bool) -> Html {
         Panel::Diagram => html! { <Overview /> },
         Panel::Inspector => inspector_panel(sim),
         Panel::Algorithm if sim.session.read(Session::custom_source).is_some() => {
-            deferred(DeferredComponent::SourcePanel)
+            deferred(sim, DeferredComponent::SourcePanel)
         }
-        Panel::Algorithm => deferred(DeferredComponent::AlgorithmPanel),
-        Panel::Messages => deferred(DeferredComponent::MessagesPanel),
-        Panel::Properties => deferred(DeferredComponent::PropertiesPanel),
-        Panel::RandomTests | Panel::ModelChecker => deferred(DeferredComponent::VerifyPanel),
-        Panel::History => deferred(DeferredComponent::HistoryPanel),
-        Panel::Events => deferred(DeferredComponent::EventsPanel),
+        Panel::Algorithm => deferred(sim, DeferredComponent::AlgorithmPanel),
+        Panel::Messages => deferred(sim, DeferredComponent::MessagesPanel),
+        Panel::Properties => deferred(sim, DeferredComponent::PropertiesPanel),
+        Panel::RandomTests | Panel::ModelChecker => deferred(sim, DeferredComponent::VerifyPanel),
+        Panel::History => deferred(sim, DeferredComponent::HistoryPanel),
+        Panel::Events => deferred(sim, DeferredComponent::EventsPanel),
     };
     html! {
         <>
@@ -148,7 +148,7 @@ fn inspector_panel(sim: &SimulatorContext) -> Html {
             if sim.app.run.selection == Selection::Nothing {
                 <Overview />
             } else {
-                { deferred(DeferredComponent::Details) }
+                { deferred(sim, DeferredComponent::Details) }
             }
         </>
     }

@@ -45,7 +45,7 @@ pub(crate) fn SetupDialog() -> Html {
     let content = match current {
         SetupTab::Settings => html! { <><SideSwitch /><SettingsPanel /></> },
         SetupTab::InitialState => html! { <InitialStateForm /> },
-        SetupTab::Script => deferred(DeferredComponent::ScriptPanel),
+        SetupTab::Script => deferred(&sim, DeferredComponent::ScriptPanel),
     };
     html! {
         <Dialog title={tr!(sim, "Setup" as dialog)} onclose={show.reform(|()| None)}>

@@ -13,7 +13,7 @@ use super::share_dialog::Shared;
 use crate::platform::browser::save_file;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::context::SimulatorContext;
-use crate::widgets::CopyButton;
+use crate::widgets::{CopyButton, loading_text};
 
 const MERMAID_MESSAGES_MAX: usize = 200;
 const TRACE_EVENTS_MAX: u64 = 50_000;
@@ -71,10 +71,12 @@ pub(super) fn data_tab(sim: &SimulatorContext, shared: &Shared, scenario: Scenar
                 <div class="share-row">{ shared.time_fields(sim, window) }</div>
                 { has_kinds.then(|| shared.kind_fields(sim)) }
             </details>
-            <Deferred part={DeferredComponent::Handout} />
+            <Deferred part={DeferredComponent::Handout}
+                fallback={loading_text(sim.language())} />
             <details class="fold">
                 <summary>{ tr!(sim, "Open a link or script") }</summary>
-                <Deferred part={DeferredComponent::OpenForm} />
+                <Deferred part={DeferredComponent::OpenForm}
+                    fallback={loading_text(sim.language())} />
             </details>
         </>
     }

@@ -7,7 +7,7 @@ use yew::{Callback, ContextProvider, Html, Properties, component, html, use_stat
 
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::state::use_app;
-use crate::widgets::FileButton;
+use crate::widgets::{FileButton, loading_notice};
 
 /// A history file that the user has opened.
 #[derive(Clone, Properties, PartialEq)]
@@ -20,9 +20,11 @@ pub(crate) struct OpenedHistory {
 /// Shows the dialog that checks a history file.
 #[component]
 pub(crate) fn HistoryFile(props: &OpenedHistory) -> Html {
+    let language = use_app().language();
     html! {
         <ContextProvider<OpenedHistory> context={props.clone()}>
-            <Deferred part={DeferredComponent::HistoryFile} />
+            <Deferred part={DeferredComponent::HistoryFile}
+                fallback={loading_notice(language)} />
         </ContextProvider<OpenedHistory>>
     }
 }

@@ -14,8 +14,9 @@ use quorate_scenario::limits::NODES_MAX;
 use yew::{Callback, Html, component, html};
 
 use super::calculator::CalculatorSection;
+use super::deferred;
 use super::inspector::node_chip;
-use crate::platform::deferred::{Deferred, DeferredComponent};
+use crate::platform::deferred::DeferredComponent;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::NumberField;
 pub(crate) use editable_table::EditableTable;
@@ -40,7 +41,7 @@ pub(super) fn SettingsPanel() -> Html {
             { nodes_with_overrides(&sim) }
             <div class="settings-columns">
                 if sim.mode() != Mode::Exercise {
-                    <div><Deferred part={DeferredComponent::NewRunForm} /></div>
+                    <div>{ deferred(&sim, DeferredComponent::NewRunForm) }</div>
                 }
                 <div><CalculatorSection />{ live_settings(&sim, &setup) }</div>
             </div>
