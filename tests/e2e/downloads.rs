@@ -1,12 +1,14 @@
 //! What each kind of link downloads before its picture, and how long that takes on slow 4G.
 
 use std::collections::BTreeSet;
+use std::env;
+use std::path::Path;
 
 use quorate_core::Language;
 use serde_json::json;
 
 use crate::budgets;
-use crate::page::{Page, PageBuilder};
+use crate::page::{Page, PageBuilder, dist_dir};
 
 /// A blank page, used to set up throttling before the app loads.
 const BLANK: &str = "<!doctype html><link rel=icon href=data:,>";
@@ -190,8 +192,25 @@ const CLICK_LATER: &str = "setTimeout(() => {
     document.querySelector('.hero .is-primary').click();
 }, 8000 - performance.now());";
 
+/// Prints a measurement in each language, for `dist` or for each build in `BENCH_SITES`.
+pub(crate) fn report(label: &str, measure: impl Fn(&Path, Language) -> f64) {
+    let sites = env::var_os("BENCH_SITES").unwrap_or_else(|| dist_dir().into());
+    print!("{label:<44}");
+    for site in env::split_paths(&sites) {
+        print!(" {:.2?}", Language::COMPLETE.map(|language| measure(&site, language)));
+    }
+    println!();
+}
+
 /// Loads a page three times with an empty cache, and returns the median time until `css` matches.
-fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f64 {
+/// The script `user` may set `start` to the time at which the wait begins.
+pub(crate) fn seconds_until(
+    css: &str,
+    fragment: &str,
+    user: &str,
+    site: &Path,
+    language: Language,
+) -> f64 {
     let script = format!(
         "let start = 0;
         new MutationObserver(() => {{
@@ -202,7 +221,8 @@ fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f
     );
     let url = format!("?lang={}{fragment}", language.tag());
     let mut samples = [(); 3].map(|()| {
-        let page = open_throttled(PageBuilder::new("blank").with_script(&script));
+        let builder = PageBuilder::new("blank").with_site(site.to_owned());
+        let page = open_throttled(builder.with_script(&script));
         page.navigate(&page.url().replace("blank", &url));
         page.wait_until(&url, "return globalThis.time > 0");
         page.evaluate("return time").as_f64().expect("the time should be a number")
@@ -216,8 +236,7 @@ fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f
 fn benchmark_time_to_the_picture_over_a_slow_connection() {
     println!("seconds to the app's picture over slow 4G: {:?}", Language::COMPLETE);
     for Link { fragment, picture, .. } in LINKS {
-        let seconds = Language::COMPLETE.map(|it| seconds_until(picture, fragment, "", it));
-        println!("{fragment:<44} {seconds:.2?}");
+        report(fragment, |site, language| seconds_until(picture, fragment, "", site, language));
     }
 }
 
@@ -227,8 +246,7 @@ fn benchmark_waits_over_a_slow_connection() {
     println!("seconds of waiting over slow 4G: {:?}", Language::COMPLETE);
     for [label, fragment, css] in WAITS {
         let user = if label == START_THE_COURSE { CLICK_LATER } else { "" };
-        let seconds = Language::COMPLETE.map(|it| seconds_until(css, fragment, user, it));
-        println!("{label:<44} {seconds:.2?}");
+        report(label, |site, language| seconds_until(css, fragment, user, site, language));
     }
 }
 
@@ -237,8 +255,8 @@ fn benchmark_waits_over_a_slow_connection() {
 fn benchmark_stills_over_a_slow_connection() {
     println!("seconds to the still, and to the app, over slow 4G: {:?}", Language::COMPLETE);
     for [label, fragment, content] in STILLS {
-        let [still, app] = ["#still", content]
-            .map(|css| Language::COMPLETE.map(|it| seconds_until(css, fragment, "", it)));
-        println!("{label:<44} {still:.2?} {app:.2?}");
+        for (label, css) in [(label, "#still"), ("  the app", content)] {
+            report(label, |site, language| seconds_until(css, fragment, "", site, language));
+        }
     }
 }

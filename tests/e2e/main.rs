@@ -79,6 +79,7 @@ mod limits;
 mod links;
 mod loading;
 mod manual_delivery;
+mod next_click;
 mod offline;
 mod page;
 mod panels;

@@ -129,20 +129,22 @@ const VIRTUAL_FRAMES: &str = "
     });
     window.playFrames = (frames) => new Promise((resolve) => waiting = { frames, resolve });";
 
+/// The main thread's CPU time. The `Performance` domain must be enabled.
+pub(crate) fn thread_seconds(page: &Page) -> f64 {
+    let metrics = page.devtools("Performance.getMetrics", json!({}));
+    let mut metrics = metrics["metrics"].as_array().into_iter().flatten();
+    let metric = metrics.find(|it| it["name"] == "ThreadTime");
+    metric.and_then(|it| it["value"].as_f64()).expect("Chromium should report its thread time")
+}
+
 /// Plays `frames` frames, and returns the main thread's CPU time per frame, in milliseconds. It
 /// includes script, style, layout and paint, but not rasterization.
 fn cpu_ms_per_frame(page: &Page, frames: u32) -> f64 {
-    let thread_seconds = || {
-        let metrics = page.devtools("Performance.getMetrics", json!({}));
-        let mut metrics = metrics["metrics"].as_array().into_iter().flatten();
-        let metric = metrics.find(|it| it["name"] == "ThreadTime");
-        metric.and_then(|it| it["value"].as_f64()).expect("Chromium should report its thread time")
-    };
-    let before = thread_seconds();
+    let before = thread_seconds(page);
     let play =
         format!("quorate.play(); playFrames({frames}).then(quorate.pause).then(arguments[0])");
     page.evaluate_async(&play);
-    (thread_seconds() - before) * 1_000.0 / f64::from(frames)
+    (thread_seconds(page) - before) * 1_000.0 / f64::from(frames)
 }
 
 #[test]
