@@ -33,7 +33,7 @@ function createLoaders(manifest, getExports) {
   });
   const loadText = async (name) => {
     let file = `${manifest.texts}_${name.replaceAll("/", "_")}`;
-    // The experiments' recorded results share a file outside the bundle, and each search index has one.
+    // The experiments' recorded results and the search indexes are not in the bundle.
     if (name.startsWith("results/")) file = manifest.texts.replace("text-", "results-");
     if (name.startsWith("search/")) file = file.replace("text-", "search-");
     if (!(name in texts)) await downloadTexts(file);
