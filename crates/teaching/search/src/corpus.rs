@@ -7,7 +7,7 @@
 //! line is a text, with one character for each token, and a space where two are not adjacent.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use crate::tokens::{IRREGULAR_STEMS, stem, tokens};
 
@@ -24,7 +24,7 @@ pub(crate) fn write(texts: &[String]) -> String {
     }
     let mut dictionary = Vec::from_iter(counts.keys().copied());
     dictionary.sort_by_cached_key(|token| Reverse(counts[token]));
-    let codes: HashMap<&str, char> = dictionary.iter().copied().zip(FIRST_CODE..).collect();
+    let codes: BTreeMap<&str, char> = dictionary.iter().copied().zip(FIRST_CODE..).collect();
     let mut stored = dictionary.join(" ");
     for text in texts {
         stored.push('\n');
