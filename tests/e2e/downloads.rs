@@ -1,11 +1,14 @@
 //! What each kind of link downloads before its picture, and how long that takes on slow 4G.
 
 use std::collections::BTreeSet;
+use std::env;
+use std::path::Path;
 
 use quorate_core::Language;
 use serde_json::json;
 
-use crate::page::{Page, PageBuilder};
+use crate::budgets;
+use crate::page::{Page, PageBuilder, dist_dir};
 
 /// A blank page, used to set up throttling before the app loads.
 const BLANK: &str = "<!doctype html><link rel=icon href=data:,>";
@@ -20,48 +23,58 @@ struct Link {
     picture: &'static str,
     /// The chunks and texts that it needs. `cargo xtask size` adds up the same files.
     files: &'static str,
-    budget_kb: u64,
+    budget_kb: usize,
 }
 
 const fn link(
     fragment: &'static str,
     picture: &'static str,
     files: &'static str,
-    budget_kb: u64,
+    budget_kb: usize,
 ) -> Link {
     Link { fragment, picture, files, budget_kb }
 }
 
 const LINKS: [Link; 9] = [
-    link("#/", NODE, "raft", 590),
-    link("#/lab?s=1.zab~500.end", NODE, "zab", 590),
-    link("#/lab?s=1.raft~500.end", DIAGRAM, "simulator diagrams raft", 1_230),
+    link("#/", NODE, "raft", budgets::MOTION),
+    link("#/lab?s=1.zab~500.end", NODE, "zab", budgets::MOTION),
+    link("#/lab?s=1.raft~500.end", DIAGRAM, "simulator diagrams raft", budgets::RUST),
     link(
         "#/lab?preset=raft/partition&stop=3",
         LESSON,
         "simulator diagrams raft raft_partition",
-        1_230,
+        budgets::RUST,
     ),
     link(
         "#/lab?preset=exercise/two-leaders",
         "main:has(.task h2) .stage .node",
         "simulator diagrams exercises raft",
-        1_260,
+        budgets::RUST + budgets::EXERCISE_ALLOWANCE,
     ),
     link(
         "#/lab?preset=vs/raft-zab&stop=1",
         LESSON,
         "simulator diagrams views raft zab vs_raft-zab",
-        1_320,
+        budgets::COMPARISON,
     ),
-    link("#/learn/one-server", LESSON, "simulator diagrams interpreter learn_one-server", 1_650),
+    link(
+        "#/learn/one-server",
+        LESSON,
+        "simulator diagrams interpreter learn_one-server",
+        budgets::RHAI,
+    ),
     link(
         "#/lab?preset=vector-clocks/basics&stop=2",
         LESSON,
         "simulator diagrams interpreter code_vector-clocks vector-clocks_basics",
-        1_650,
+        budgets::RHAI,
     ),
-    link("#/lab?s=1.chord~500.end", DIAGRAM, "simulator diagrams interpreter code_chord", 1_650),
+    link(
+        "#/lab?s=1.chord~500.end",
+        DIAGRAM,
+        "simulator diagrams interpreter code_chord",
+        budgets::RHAI,
+    ),
 ];
 
 /// Returns JavaScript that withholds every chunk and text except `files` and their translations,
@@ -105,7 +118,7 @@ fn each_kind_of_link_shows_its_picture_within_its_budget() {
         let page = PageBuilder::new(&url).with_script(&allow_only(link.files)).compressed().open();
         wait_for_picture(&page, link);
         let optional = if link.picture == NODE { "woff2|styles_" } else { "styles_(forms|rest)" };
-        let kilobytes = page.evaluate(&bytes(optional)).as_u64().expect("a number") / 1000;
+        let kilobytes = page.evaluate(&bytes(optional)).as_u64().expect("a number") as usize / 1000;
         println!("{kilobytes:>5} kB  {url}");
         assert!((300..=link.budget_kb).contains(&kilobytes), "{url}: {kilobytes} kB");
     }
@@ -179,8 +192,25 @@ const CLICK_LATER: &str = "setTimeout(() => {
     document.querySelector('.hero .is-primary').click();
 }, 8000 - performance.now());";
 
+/// Prints a measurement in each language, for `dist` or for each build in `BENCH_SITES`.
+pub(crate) fn report(label: &str, measure: impl Fn(&Path, Language) -> f64) {
+    let sites = env::var_os("BENCH_SITES").unwrap_or_else(|| dist_dir().into());
+    print!("{label:<44}");
+    for site in env::split_paths(&sites) {
+        print!(" {:.2?}", Language::COMPLETE.map(|language| measure(&site, language)));
+    }
+    println!();
+}
+
 /// Loads a page three times with an empty cache, and returns the median time until `css` matches.
-fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f64 {
+/// The script `user` may set `start` to the time at which the wait begins.
+pub(crate) fn seconds_until(
+    css: &str,
+    fragment: &str,
+    user: &str,
+    site: &Path,
+    language: Language,
+) -> f64 {
     let script = format!(
         "let start = 0;
         new MutationObserver(() => {{
@@ -191,7 +221,8 @@ fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f
     );
     let url = format!("?lang={}{fragment}", language.tag());
     let mut samples = [(); 3].map(|()| {
-        let page = open_throttled(PageBuilder::new("blank").with_script(&script));
+        let builder = PageBuilder::new("blank").with_site(site.to_owned());
+        let page = open_throttled(builder.with_script(&script));
         page.navigate(&page.url().replace("blank", &url));
         page.wait_until(&url, "return globalThis.time > 0");
         page.evaluate("return time").as_f64().expect("the time should be a number")
@@ -205,8 +236,7 @@ fn seconds_until(css: &str, fragment: &str, user: &str, language: Language) -> f
 fn benchmark_time_to_the_picture_over_a_slow_connection() {
     println!("seconds to the app's picture over slow 4G: {:?}", Language::COMPLETE);
     for Link { fragment, picture, .. } in LINKS {
-        let seconds = Language::COMPLETE.map(|it| seconds_until(picture, fragment, "", it));
-        println!("{fragment:<44} {seconds:.2?}");
+        report(fragment, |site, language| seconds_until(picture, fragment, "", site, language));
     }
 }
 
@@ -216,8 +246,7 @@ fn benchmark_waits_over_a_slow_connection() {
     println!("seconds of waiting over slow 4G: {:?}", Language::COMPLETE);
     for [label, fragment, css] in WAITS {
         let user = if label == START_THE_COURSE { CLICK_LATER } else { "" };
-        let seconds = Language::COMPLETE.map(|it| seconds_until(css, fragment, user, it));
-        println!("{label:<44} {seconds:.2?}");
+        report(label, |site, language| seconds_until(css, fragment, user, site, language));
     }
 }
 
@@ -226,8 +255,8 @@ fn benchmark_waits_over_a_slow_connection() {
 fn benchmark_stills_over_a_slow_connection() {
     println!("seconds to the still, and to the app, over slow 4G: {:?}", Language::COMPLETE);
     for [label, fragment, content] in STILLS {
-        let [still, app] = ["#still", content]
-            .map(|css| Language::COMPLETE.map(|it| seconds_until(css, fragment, "", it)));
-        println!("{label:<44} {still:.2?} {app:.2?}");
+        for (label, css) in [(label, "#still"), ("  the app", content)] {
+            report(label, |site, language| seconds_until(css, fragment, "", site, language));
+        }
     }
 }

@@ -6,7 +6,9 @@ use crate::downloads::{LESSON, allow_only};
 use crate::page::PageBuilder;
 
 const LISTS: &str = "simulator lists";
-const TOOLS: &str = "simulator diagrams views exercises controls tools";
+pub(crate) const TOOLS: &str = "simulator diagrams views exercises controls tools";
+pub(crate) const EXPERIMENTS: &str = "simulator diagrams experiments";
+pub(crate) const SEARCH: &str = "simulator lists search search_index";
 /// Selects a page of text that has loaded. Its only controls are the tabs.
 const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([aria-current])";
 
@@ -14,7 +16,7 @@ const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([ari
 fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
     let protocols = PROTOCOLS.iter().map(|protocol| protocol.meta().id.replace('-', "_"));
     let protocols = Vec::from_iter(protocols).join(" ");
-    let catalog = format!("{TOOLS} lists catalog {protocols}");
+    let catalog = format!("{TOOLS} panels authoring lists catalog {protocols}");
     let rest = format!("{catalog} rest texts");
     let editor = format!("{TOOLS} interpreter editor texts");
     match fragment.trim_start_matches("#/") {
@@ -28,8 +30,8 @@ fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
         "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
             (rest, TEXT, ".course-page, .family-group")
         }
-        "gallery/search?q=leader+election" => (rest, ".result-list a", LESSON),
-        "experiment/" => (rest, "main .is-primary", "main progress"),
+        "gallery/search?q=leader+election" => (SEARCH.into(), ".result-list a", LESSON),
+        "experiment/" => (EXPERIMENTS.into(), "main .is-primary", "main progress"),
         "editor" => (editor, ".code-toolbar button", "[aria-label=Pause]"),
         "editor/labs" => (editor, "main a[href$='broadcast/1']", ".code-area .ace_line"),
         "assignment" => {

@@ -137,6 +137,17 @@ components! {
         Part::Share => html! { <ShareButton /> },
         Part::ReportProblem => html! { <ReportProblem /> },
     }
+    Panels {
+        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
+        Part::VerifyPanel => html! { <VerifyPanel /> },
+        Part::Counterexample => html! { <CounterexamplePage /> },
+        Part::NewRunForm => html! { <NewRunForm /> },
+        Part::ScriptPanel => html! { <ScriptPanel /> },
+    }
+    Authoring {
+        Part::LessonEditor => html! { <LessonEditor /> },
+        Part::Handout => html! { <><HandoutButtons /><EditCopyButton /></> },
+    }
     Lists {
         Part::PageTitle => html! { <PageTitle /> },
         Part::CoursePage => html! { <CoursePage /> },
@@ -147,21 +158,18 @@ components! {
     Catalog {
         Part::FileDrop => html! { <FileDrop /> },
         Part::BugList => html! { <BugList /> },
-        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
-        Part::VerifyPanel => html! { <VerifyPanel /> },
-        Part::Counterexample => html! { <CounterexamplePage /> },
-        Part::NewRunForm => html! { <NewRunForm /> },
-        Part::ScriptPanel => html! { <ScriptPanel /> },
         Part::OpenForm => html! { <OpenForm /> },
-        Part::LessonEditor => html! { <LessonEditor /> },
-        Part::Handout => html! { <><HandoutButtons /><EditCopyButton /></> },
     }
     Rest {
-        Part::Experiments => html! { <Experiments /> },
         Part::ReferencePage => html! { <ReferencePage /> },
-        Part::SearchPage => html! { <SearchPage /> },
         Part::HistoryFile => html! { <HistoryDialog /> },
         Part::Help => html! { <Help /> },
+    }
+    Search {
+        Part::SearchPage => html! { <SearchPage /> },
+    }
+    Experiments {
+        Part::Experiments => html! { <Experiments /> },
     }
     Previews {
         Part::IncidentPage(id) => html! { <IncidentPage {id} /> },
@@ -187,7 +195,12 @@ fn load(chunk: UiChunk) -> LoadingChunk {
             UiChunk::Exercises => enter!(exercises),
             UiChunk::Controls => enter!(controls),
             UiChunk::Tools => enter!(tools),
+            UiChunk::Panels => enter!(panels),
+            UiChunk::Authoring => enter!(authoring),
             UiChunk::Lists => enter!(lists),
+            UiChunk::Search => enter!(search),
+            UiChunk::Experiments => enter!(experiments),
+            UiChunk::Jobs => enter!(jobs),
             UiChunk::Previews => enter!(previews),
             UiChunk::Catalog => {
                 // This also downloads every Rust protocol, which the catalog must then register.
@@ -251,6 +264,16 @@ fn tools() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Tools as usize }>, open_lesson, ..SIMULATOR })
 }
 
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(panels, fallible))]
+fn panels() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Panels as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(authoring, fallible))]
+fn authoring() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Authoring as usize }>, open_lesson, ..SIMULATOR })
+}
+
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(lists, fallible))]
 fn lists() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Lists as usize }>, ..SIMULATOR })
@@ -263,8 +286,23 @@ fn catalog() -> Loaded {
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(rest, fallible))]
 fn rest() -> Loaded {
-    jobs::install();
     Ok(Chunk { render: render::<{ UiChunk::Rest as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(search, fallible))]
+fn search() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Search as usize }>, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(experiments, fallible))]
+fn experiments() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Experiments as usize }>, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(jobs, fallible))]
+fn jobs() -> Loaded {
+    jobs::install();
+    Ok(Chunk { render: render::<{ UiChunk::Jobs as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(previews, fallible))]

@@ -31,10 +31,11 @@ function createLoaders(manifest, getExports) {
   const downloadTexts = memoize(async (file) => {
     Object.assign(texts, await (await get(`${file}.json`)).json());
   });
-  const loadText = async (name, fromBundle) => {
-    let file = `${manifest.texts}_${fromBundle ? "all" : name.replaceAll("/", "_")}`;
-    // The experiments' recorded results share a file outside the bundle.
+  const loadText = async (name) => {
+    let file = `${manifest.texts}_${name.replaceAll("/", "_")}`;
+    // The experiments' recorded results and the search indexes are not in the bundle.
     if (name.startsWith("results/")) file = manifest.texts.replace("text-", "results-");
+    if (name.startsWith("search/")) file = file.replace("text-", "search-");
     if (!(name in texts)) await downloadTexts(file);
     return texts[name];
   };
@@ -130,11 +131,11 @@ function createLoaders(manifest, getExports) {
   };
 
   // Prefetch the protocol specified in the URL while the main module is still loading. The app
-  // requests whatever else the link needs, in parallel with the controls.
+  // requests whatever else the link needs, in parallel with the controls. A worker has no link.
   const url = `${location.hash} ${location.search}`.replaceAll("-", "_");
-  const named = url.match(/\b(?:preset=|p=|s=1\.)(\w+)|^#\/?(?:learn|gallery|editor|assignment|submission)/);
+  const named = url.match(/\b(?:preset=|p=|s=1\.)(\w+)|^#\/?(?:learn|gallery|experiment|editor|assignment|submission)/);
   const protocol = named ? named[1] : manifest.defaultProtocol;
-  if (manifest.protocols.includes(protocol)) prefetch(protocol);
+  if (globalThis.document && manifest.protocols.includes(protocol)) prefetch(protocol);
 
   // Request the controls' chunk shortly before the main module finishes downloading. An earlier
   // request would delay the animation, and a later one would leave the connection idle for a round

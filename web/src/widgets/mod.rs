@@ -33,7 +33,7 @@ pub(crate) use fields::{
     NumberField, Select, SelectField, Switch, TextField, ValidatedField, edit,
 };
 pub(crate) use icon::{Icon, icon};
-pub(crate) use loading::{loading, loading_text};
+pub(crate) use loading::{loading, loading_notice, loading_text};
 pub(crate) use local_link_warning::LocalLinkWarning;
 pub(crate) use menu_keyboard::{focus_first_item, menu_keyboard};
 pub(crate) use picture::Picture;
@@ -41,6 +41,6 @@ pub(crate) use portal::{HEADER_BUTTONS, HEADER_TITLE, Portal};
 pub(crate) use screen_reader::{Announce, DiagramText, stand_in};
 pub(crate) use section_tabs::SectionTabs;
 pub(crate) use tab_list::{TabItem, tab_list};
-pub(crate) use terms::{marked_text, step_text, terms_of};
+pub(crate) use terms::{marked_text, step_text};
 pub(crate) use text_box::TextBox;
 pub(crate) use verdict_warnings::verdict_warnings;

@@ -1,11 +1,12 @@
 //! The list of protocols, whether they are written in Rust or in Rhai.
 
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
 use quorate_builtin_lessons::{CatalogExample, TextFile, examples_of};
 use quorate_core::diagrams::{Describe, node_state};
 use quorate_core::initial::DiskForm;
-use quorate_core::{Phrase, ScriptedTopic, SearchDefault};
+use quorate_core::{Phrase, ScriptedTopic, SearchDefault, Service};
 use quorate_rust_protocols as rust;
 use quorate_scenario::custom::{CompileResult, Resolver, set_resolver};
 
@@ -101,6 +102,11 @@ impl Entry {
         }
     }
 
+    /// The service and the supported cluster sizes, if the protocol is written in Rust.
+    pub fn service(self) -> Option<&'static (Service, RangeInclusive<u16>)> {
+        if let Row::Rust(row) = self.row { Some(&rust::SERVICES[row]) } else { None }
+    }
+
     /// Returns the listed lessons, in reading order.
     pub fn lessons(self) -> impl Iterator<Item = CatalogExample> {
         examples_of(self.id).filter(CatalogExample::is_listed)
@@ -132,7 +138,7 @@ impl Entry {
     }
 }
 
-fn rust_row(protocol: &str) -> Option<usize> {
+pub(crate) fn rust_row(protocol: &str) -> Option<usize> {
     rust::IDS.iter().position(|id| *id == protocol)
 }
 
