@@ -164,6 +164,9 @@ pub(crate) struct TextFieldProps {
     pub(crate) value: String,
     /// Called on every keystroke.
     pub(crate) oninput: Callback<String>,
+    /// The field's purpose, as a value of the `autocomplete` attribute.
+    #[prop_or("off")]
+    pub(crate) autocomplete: &'static str,
 }
 
 /// A single-line text field without validation.
@@ -180,8 +183,8 @@ pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     html! {
         <label class="field">
             <span>{ props.label }</span>
-            <input type="text" value={props.value.clone()} {oninput} autocomplete="off"
-                spellcheck="false" maxlength="300" />
+            <input type="text" value={props.value.clone()} {oninput}
+                autocomplete={props.autocomplete} spellcheck="false" maxlength="300" />
         </label>
     }
 }

@@ -26,6 +26,9 @@ pub(crate) struct TextBoxProps {
     /// True if the label is visible only to screen readers.
     #[prop_or_default]
     pub(crate) hides_label: bool,
+    /// The field's purpose, as a value of the `autocomplete` attribute.
+    #[prop_or("off")]
+    pub(crate) autocomplete: &'static str,
 }
 
 /// A text field with one or more lines. It has no `maxlength`, because browsers enforce that
@@ -57,8 +60,8 @@ pub(crate) fn TextBox(props: &TextBoxProps) -> Html {
                     <textarea {id} rows={props.rows.to_string()} {value} {placeholder} {oninput}
                         aria-invalid={invalid} />
                 } else {
-                    <input {id} type="text" {value} {placeholder} {oninput} autocomplete="off"
-                        aria-invalid={invalid} />
+                    <input {id} type="text" {value} {placeholder} {oninput}
+                        autocomplete={props.autocomplete} aria-invalid={invalid} />
                 }
             </label>
             if let Some(error) = error {

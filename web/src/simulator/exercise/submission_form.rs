@@ -143,7 +143,8 @@ fn SubmissionForm(Attempt { assignment, actions, tick }: &Attempt) -> Html {
     };
     html! {
         <div class="submission-form">
-            <TextField label={tr!(sim, "Your name")} value={(*name).clone()} {oninput} />
+            <TextField label={tr!(sim, "Your name")} value={(*name).clone()} {oninput}
+                autocomplete="name" />
             { link }
         </div>
     }

@@ -58,7 +58,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
                     error={is_missing.then(|| tr!(language, "Enter your student ID first."))}
                     oninput={set_id.reform(|id| (id, false))} />
                 <TextBox label={tr!(language, "Name")} value={submission.name.clone()}
-                    limit={TITLE_CHARACTERS_MAX} oninput={set_name} />
+                    limit={TITLE_CHARACTERS_MAX} oninput={set_name} autocomplete="name" />
             </div>
             if submission.would_discard_solutions(copy, &text) {
                 <div role="alert">
