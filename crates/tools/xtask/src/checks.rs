@@ -104,7 +104,7 @@ pub(crate) const STAGES: &[[&[Check]; 2]] = &[
             check("rustfmt",              Ci,    Lint,    &[],                  format),
             check("translations",         Ci,    Lint,    &[],                  check_translations),
             check("workflow lint",        Ci,    Lint,    &[CURL, TAR],         lint_workflows),
-            check("test_runner.cjs lint", Ci,    Lint,    &[NODE],              lint_javascript),
+            check("lint of JSDoc files",  Ci,    Lint,    &[NODE],              lint_javascript),
             check("Clippy",               Ci,    Lint,    &[],                  clippy),
             check("rustdoc",              Full,  Lint,    &[],                  documentation),
             check("slow tests",           Ci,    Native,  &[GIT],               slow_tests),
@@ -216,7 +216,7 @@ fn lint_workflows(repository: &Repository, _: Tier) -> Result<(), Failure> {
     Ok(repository.program("actionlint").args(["-shellcheck=", "-pyflakes="]).run()?)
 }
 
-/// Checks the only script that has JSDoc types. The scripts in `web/static` are not linted.
+/// Checks only the scripts that have JSDoc types. The others in `web/static` are not linted.
 fn lint_javascript(repository: &Repository, _: Tier) -> Result<(), Failure> {
     const SCRIPTS: [&str; 2] =
         ["crates/tools/bindgen/src/test_runner.cjs", "web/static/translation.js"];
