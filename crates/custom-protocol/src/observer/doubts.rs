@@ -75,7 +75,8 @@ fn event_warning(function: &PropertyFunction, missed: &BTreeSet<EventType>) -> L
     let named = function.events.iter().flatten();
     let result = !matches!(function.expectation, PropertyKind::Sometimes);
     let all = quoted(named.clone().chain(missed));
-    let guard = format!("if event.type !in [{all}] {{ return {result}; }}");
+    let event = &function.event_parameter;
+    let guard = format!("if {event}.type !in [{all}] {{ return {result}; }}");
     let named = quoted(named);
     if missed.is_empty() {
         return localized!(

@@ -115,6 +115,8 @@ pub(super) struct PropertyFunction {
     /// False for a function of a topic or a checker, which is written for the inferred data. The
     /// next three fields are then empty.
     pub(super) is_users: bool,
+    /// The name of the second parameter, if any, for the code that a warning suggests.
+    pub(super) event_parameter: String,
     /// The other event types that may affect the function. See [`audit`].
     pub(super) audited_events: Vec<EventType>,
     /// The built-in fields that the function may read from a node, each with a line number.
@@ -357,6 +359,7 @@ impl PropertyFunction {
             reads: ReadSet::new(&reachable, &function.parameters[0]),
             events,
             is_users: false,
+            event_parameter: function.parameters.get(1).cloned().unwrap_or_default(),
             audited_events: Vec::new(),
             built_in_reads: Vec::new(),
             ambiguous_time: None,

@@ -76,6 +76,15 @@ fn an_audit_changes_neither_the_verdict_nor_the_state() {
 }
 
 #[test]
+fn the_suggested_guard_works_when_pasted() {
+    let code = r#"fn on_start() { set_timer("t", 5); }
+        fn invariant_p(all, e) { /* guard */ e.type == "start" }"#;
+    let warning = outcome(code, Host::Simulator);
+    let guard = warning.rsplit('`').nth(1).expect("the warning ends with code");
+    assert_eq!(outcome(&code.replace("/* guard */", guard), Host::Simulator), "fail");
+}
+
+#[test]
 fn a_test_of_the_event_type_keeps_the_search_small() {
     let states = |body: &str| {
         let code = format!("{FLOODING} fn invariant_p(nodes, event) {{ {body} }}");
