@@ -26,6 +26,12 @@ impl Page {
         found.unwrap_or_else(|| panic!("{text:?} is not in {:?}", self.speech()))
     }
 
+    /// Waits until the accessibility tree contains a text.
+    fn wait_for_readable(&self, text: &str) {
+        let found = self.wait(|| self.names("StaticText").into_iter().find(|it| it.contains(text)));
+        assert!(found.is_some(), "{text:?} is not in {:?}", self.names("StaticText"));
+    }
+
     /// Presses a key, and returns the name of the focused view's next active descendant.
     fn move_in_view(&self, key: Key) -> String {
         let script = "return document.activeElement.ariaActiveDescendantElement?.ariaLabel";
@@ -76,7 +82,7 @@ fn a_lesson_has_a_table_with_headers_and_highlights() {
     page.find_by_prefix("rowheader", "G");
     assert!(page.names("columnheader").iter().any(|header| header.contains("12")));
     page.find("heading", &page.names("table")[0]);
-    page.find_by_prefix("StaticText", "Highlight 1: ");
+    page.wait_for_readable("Highlight 1: ");
     assert!(page.names("cell").iter().any(|cell| cell.contains(", highlight ")));
     page.assert_accessible();
 }
@@ -86,20 +92,19 @@ fn a_figure_can_be_read_and_is_silent_until_it_is_used() {
     let options = "?ui=figure&panel=logs&start=150&play=0&buttons=crash.leader";
     let page = PageBuilder::new(&format!("{options}{}", run_fragment(IDLE_CLUSTER))).open();
     page.find_by_prefix("rowheader", "E");
-    page.find("StaticText", "B, leader");
+    page.wait_for_readable("B, leader");
     assert!(page.speech().is_empty() && page.names("toolbar").is_empty());
-    page.assert_accessible();
     page.find("button", "Crash leader").click();
     page.wait_for_speech("term 2");
-    page.find("StaticText", "B, crashed");
+    page.wait_for_readable("B, crashed");
+    page.assert_accessible();
 }
 
 #[test]
 fn a_space_time_figure_lists_its_messages() {
     let url = "?ui=figure&panel=space-time&start=90&end=150#/lab?s=1.raft.n3~100.fire.B.election";
     let page = PageBuilder::new(url).reduced_motion().open();
-    let is_request = |text: &String| text.contains("A receives from B: RequestVote");
-    assert!(page.wait(|| page.names("StaticText").into_iter().find(is_request)).is_some());
+    page.wait_for_readable("A receives from B: RequestVote");
 }
 
 #[test]
