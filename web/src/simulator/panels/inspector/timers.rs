@@ -42,7 +42,7 @@ fn row(sim: &SimulatorContext, meta: &'static Meta, node: NodeId, timer: &Timer)
             <span class="timer-name">{ &name }</span>
             <span class="number">{ status.render(sim.language()) }</span>
             <progress max={duration.to_string()} value={remaining.min(duration).to_string()}
-                aria-label={name} />
+                aria-hidden="true" />
             if sim.allows(ActionKind::Fire) {
                 <button type="button" class="button is-small"
                     onclick={sim.act_on_click(expire.action)}
