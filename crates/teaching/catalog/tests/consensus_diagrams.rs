@@ -38,7 +38,7 @@ impl Picture {
 fn raft_keeps_overwritten_entries_and_their_majority() {
     let picture = Picture::new("raft/figure-8", "", 215, &["logs"]);
     picture.assert_shows("logs/B/2/former", "term 2");
-    picture.assert_shows("logs/column/2/set", "Term 2 reached 3 of 5");
+    picture.assert_shows("logs/column/2/set", "Term 2: 3 of 5 acked");
     assert!(picture.0.iter().all(|it| it.id != "logs/D/2/former"));
 }
 

@@ -136,7 +136,7 @@ fn old_majority(run: &DiagramSource<'_>) -> Option<ColumnSet> {
     let step = run.steps.iter().rfind(|step| step.note.is::<Majority>())?;
     let Majority { entry: EntryId { term, index }, servers, voters } = *step.note.downcast_ref()?;
     let count = servers.len();
-    let label = tr!(run, "Term {term} reached {count} of {voters}");
+    let label = tr!(run, "Term {term}: {count} of {voters} acked");
     (step.fired.argument("term") != Some(term.into())).then(|| ColumnSet {
         column: index.to_string(),
         rows: servers.iter().map(|server| server.to_string()).collect(),
