@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use quorate_core::Language;
 use serde_json::json;
@@ -192,11 +192,15 @@ const CLICK_LATER: &str = "setTimeout(() => {
     document.querySelector('.hero .is-primary').click();
 }, 8000 - performance.now());";
 
-/// Prints a measurement in each language, for `dist` or for each build in `BENCH_SITES`.
+/// The builds to measure: those in `BENCH_SITES`, or else `dist`.
+pub(crate) fn benchmarked_sites() -> Vec<PathBuf> {
+    env::split_paths(&env::var_os("BENCH_SITES").unwrap_or_else(|| dist_dir().into())).collect()
+}
+
+/// Prints a measurement for each build, in each language.
 pub(crate) fn report(label: &str, measure: impl Fn(&Path, Language) -> f64) {
-    let sites = env::var_os("BENCH_SITES").unwrap_or_else(|| dist_dir().into());
     print!("{label:<44}");
-    for site in env::split_paths(&sites) {
+    for site in benchmarked_sites() {
         print!(" {:.2?}", Language::COMPLETE.map(|language| measure(&site, language)));
     }
     println!();

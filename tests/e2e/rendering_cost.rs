@@ -1,9 +1,11 @@
 //! Measures the rendering cost while the simulation is paused and while it is playing.
 
+use std::path::Path;
 use std::time::Duration;
 
 use serde_json::json;
 
+use crate::downloads::benchmarked_sites;
 use crate::page::{Key, Page, PageBuilder};
 use crate::simulator::{FIVE_NODES, run_fragment};
 
@@ -150,10 +152,18 @@ fn cpu_ms_per_frame(page: &Page, frames: u32) -> f64 {
 #[test]
 #[ignore = "benchmark: cargo xtask bench"]
 fn benchmark_cpu_time_per_frame() {
+    for site in benchmarked_sites() {
+        println!("{}", site.display());
+        report_cpu_time_per_frame(&site);
+    }
+}
+
+fn report_cpu_time_per_frame(site: &Path) {
     let ids = ["raft", "multi-paxos", "zab", "totem", "swim", "anti-entropy", "chord", "snapshots"];
     for (width, height) in [(1280, 800), (390, 844)] {
         let open = |run: &str| {
             let builder = PageBuilder::new(&format!("#/lab?{run}&play=0")).size(width, height);
+            let builder = builder.with_site(site.to_owned());
             let page = builder.with_script(VIRTUAL_FRAMES).isolated().open();
             page.select(".protocol-diagram");
             page.state();
