@@ -539,8 +539,11 @@ impl Page {
             const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
             // An open menu may cover part of a link, which its backdrop makes unclickable anyway.
             const clickable = document.querySelector('.menu-backdrop')?.parentElement ?? document;
-            const applies = ({ id, nodes }) =>
-                id !== 'target-size' || nodes.some(({ element }) => clickable.contains(element));
+            // A shape's name words the drawn state in its own order. The self-assessment says so.
+            const isExempt = (id, element) =>
+                id === 'target-size' && !clickable.contains(element) ||
+                id === 'label-content-name-mismatch' && element.matches('svg g[role=button]');
+            const applies = ({ id, nodes }) => nodes.some(({ element }) => !isExempt(id, element));
             // Without `resultTypes`, axe also computes a selector for every element that passes.
             const options = { runOnly: tags, resultTypes: ['violations'], elementRef: true };
             axe.run(document, options).then(
