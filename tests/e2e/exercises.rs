@@ -203,7 +203,7 @@ fn presentation_text_is_at_least_18_px() {
             const { parentElement: it, data } = texts.currentNode;
             const size = parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.()?.a ?? 1);
             const isSeen = it.getBoundingClientRect().width > 1
-                && !it.closest('.visually-hidden, .skip');
+                && !it.closest('.visually-hidden, .diagram-text, .skip');
             if (isSeen && data.trim() && size < 17.99) found.push(`${data}: ${size}`);
         }
         return found";

@@ -140,6 +140,7 @@ mod tests {
     };
 
     fn run_to_completion(request: &JobRequest) -> JobReport {
+        quorate_catalog::install();
         let mut job = start(request).expect("the request should be valid");
         while job.advance() {}
         job.report()

@@ -93,7 +93,7 @@ mod tests {
             assert_eq!(route.fragment(), page.link);
             match route {
                 Route::Gallery(_) => {
-                    assert!(GalleryPage::from_route(&route).is_some(), "{route:?}")
+                    assert!(GalleryPage::from_route(&route).is_some(), "{route:?}");
                 }
                 Route::Editor(_) => assert!(EditorPage::from_route(&route).is_some(), "{route:?}"),
                 _ => {}
