@@ -138,3 +138,12 @@ fn an_exercise_announces_a_dead_end_with_its_reason() {
     page.evaluate("quorate.act('start E'); quorate.play()");
     page.wait_for_speech("Dead end. E has started while the seed is still up.");
 }
+
+#[test]
+fn an_exercise_announces_its_task_and_then_its_solution() {
+    let page = PageBuilder::new("#/lab?preset=exercise/two-leaders").open();
+    page.wait_for_speech(&page.select(".task > p").text());
+    page.wait_until_settled();
+    page.evaluate("quorate.act('cut B-ACDE'); quorate.play()");
+    page.wait_for_speech("Solved in one action.");
+}

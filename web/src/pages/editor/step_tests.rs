@@ -16,7 +16,7 @@ use crate::drafts;
 use crate::navigation::assignment_item;
 use crate::platform::browser;
 use crate::state::{EditorPage, use_app};
-use crate::widgets::{Icon, code_spans, icon};
+use crate::widgets::{Announce, Icon, code_spans, icon};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct StepTestsProps {
@@ -296,6 +296,7 @@ fn success_message(
     };
     html! {
         <div class="step-passed tinted">
+            <Announce text={text.as_str(language).to_owned()} />
             <p><b>{ text.as_str(language) }</b></p>
             <p>{ report.effort.describe(language) }</p>
             { warning_list(workspace.warnings.iter().take(1), language) }

@@ -142,6 +142,10 @@ impl Workspace {
         if let Some(error) = result.as_ref().err().filter(|error| !error.in_checker) {
             self.go_to(error.line, error.column);
         }
+        // The status line may already show this error, and would then stay silent.
+        if let Err(error) = &result {
+            browser::speech::announce(&error.render(self.app.language()));
+        }
         self.error.set(result.as_ref().err().cloned());
         result.ok()
     }

@@ -11,16 +11,37 @@ use gloo::utils::document;
 use quorate_core::{Language, tr};
 use yew::{hook, use_effect_with};
 
+use super::now_ms;
+
 /// The ID of the live region. While the page has none, announcements are discarded.
 pub(crate) const ANNOUNCER_ID: &str = "announcer";
-const SETTLE_MS: u32 = 400;
+const SETTLE_MS: f64 = 400.0;
+/// A screen reader fetches the text some time after it changes, so the text stays this long.
+const HOLD_MS: f64 = 1_200.0;
 /// With more waiting announcements, a new one no longer postpones them.
 const POSTPONED_MAX: usize = 3;
 
 #[derive(Default)]
 struct Queue {
+    narration: Vec<String>,
     texts: Vec<String>,
+    held_until_ms: f64,
     timer: Option<Timeout>,
+}
+
+impl Queue {
+    fn schedule(&mut self) {
+        if self.narration.len() + self.texts.len() <= POSTPONED_MAX {
+            let delay = SETTLE_MS.max(self.held_until_ms - now_ms());
+            self.timer = Some(Timeout::new(delay as u32, speak));
+        }
+    }
+
+    fn take_text(&mut self) -> String {
+        self.held_until_ms = now_ms() + HOLD_MS;
+        self.narration.append(&mut self.texts);
+        std::mem::take(&mut self.narration).join(" ")
+    }
 }
 
 thread_local! {
@@ -34,19 +55,28 @@ pub(crate) fn announce(text: &str) {
     }
     QUEUE.with_borrow_mut(|queue| {
         queue.texts.push(text.to_owned());
-        if queue.texts.len() <= POSTPONED_MAX {
-            queue.timer = Some(Timeout::new(SETTLE_MS, speak));
-        }
+        queue.schedule();
+    });
+}
+
+/// Speaks an event before the waiting texts, such as a verdict, which may be its consequence.
+pub(crate) fn narrate(text: &str) {
+    QUEUE.with_borrow_mut(|queue| {
+        queue.narration.push(text.to_owned());
+        queue.schedule();
     });
 }
 
 /// Takes back a text that is outdated, unless it has been spoken.
 pub(crate) fn withdraw(text: &str) {
-    QUEUE.with_borrow_mut(|queue| queue.texts.retain(|waiting| waiting != text));
+    QUEUE.with_borrow_mut(|queue| {
+        queue.narration.retain(|waiting| waiting != text);
+        queue.texts.retain(|waiting| waiting != text);
+    });
 }
 
 fn speak() {
-    let mut text = QUEUE.with_borrow_mut(|queue| std::mem::take(&mut queue.texts)).join(" ");
+    let mut text = QUEUE.with_borrow_mut(Queue::take_text);
     if !text.is_empty()
         && let Some(region) = document().get_element_by_id(ANNOUNCER_ID)
     {

@@ -117,7 +117,7 @@ fn clause_row(
         <li>
             <span>
                 if is_next && sim.session.read(Session::is_changed) {
-                    <Announce text={tr!(sim, "Next goal: {label}")} />
+                    <Announce text={tr!(sim, "Next goal: {label}.")} />
                 }
                 if is_next {
                     <strong>{ label }</strong>

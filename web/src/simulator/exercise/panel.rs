@@ -13,10 +13,11 @@ use super::question::graded_question;
 use super::submission_form::QuizResult;
 use super::{builtin_key, button, next_builtin, use_assignment, week_place};
 use crate::navigation::assignment_item;
+use crate::platform::browser::speech::sentences;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{next_in_course, week_link};
 use crate::state::AppAction;
-use crate::widgets::{HEADER_TITLE, Icon, Portal, icon};
+use crate::widgets::{Announce, HEADER_TITLE, Icon, Portal, icon};
 
 /// Shows an exercise's goal and progress, or the questions of a built-in quiz.
 #[component]
@@ -34,6 +35,7 @@ pub(crate) fn ExercisePanel() -> Html {
     let lesson = &assignment.lesson;
     let step = lesson.goal().map(|(step, _)| step).or(lesson.steps.first());
     let text = step.map(|step| &*step.text).filter(|text| *text != assignment.title());
+    let task = sentences(&[assignment.title(), text.unwrap_or("")], sim.language());
     let week = assignment.id.as_deref().and_then(|id| week_link(&builtin_key(id), sim.language()));
     let questions =
         (0..lesson.questions().count()).map(|index| graded_question(&sim, &assignment, index));
@@ -42,6 +44,7 @@ pub(crate) fn ExercisePanel() -> Html {
             aria-label={tr!(sim, "Exercise")}>
             if !sim.app.presentation.is_embedded() {
                 <Portal target_id={HEADER_TITLE}>{ week }</Portal>
+                <Announce text={task} />
             }
             <div class="task-head split-row">
                 <h2>{ assignment.title() }</h2>

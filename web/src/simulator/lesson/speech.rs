@@ -41,6 +41,8 @@ fn screen(sim: &SimulatorContext) -> String {
             let takeaway = shown.lesson.content().takeaway.as_str(language);
             return sentences(&[tr!(sim, "Takeaway"), takeaway], language);
         }
+        // The question has already had the introduction.
+        _ if settled_prediction(sim, &shown).is_some() => return step(sim, &shown),
         _ => step(sim, &shown),
     };
     sentences(&[introduction_text(sim, &shown).unwrap_or(""), &text], language)

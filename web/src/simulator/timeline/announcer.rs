@@ -115,5 +115,5 @@ fn say(line: &str, session: &SessionHandle, latest: &mut String, language: Langu
         let protocol = session.read(Session::meta).title.as_str(language);
         *latest = [protocol, tr!(language, ": "), latest].concat();
     }
-    speech::announce(latest);
+    speech::narrate(latest);
 }

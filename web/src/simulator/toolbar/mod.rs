@@ -302,9 +302,10 @@ fn PartitionTools() -> Html {
             finish.emit(());
         })
     };
+    let help = tr!(sim, "To finish, choose “Partition from other nodes” in the toolbar.");
     html! {
         <span class="marked wrap-row">
-            <Announce text={count.clone()} />
+            <Announce text={browser::speech::sentences(&[&count, help], sim.language())} />
             <span class="marked-count">{ count }</span>
             <button type="button" class="button tool is-primary" id="partition-marked"
                 onclick={cut}>
