@@ -396,7 +396,7 @@
       if (matches.length !== 1) continue;
       // The app may yet scroll to the URL's section, so hold the place until the page has settled.
       const hold = new AbortController();
-      for (const type of [...INPUT_EVENTS, "hashchange"]) {
+      for (const type of [...INPUT_EVENTS, "hashchange", "beforeprint"]) {
         addEventListener(type, () => hold.abort(), { signal: hold.signal, capture: true });
       }
       const align = (frames) => {
