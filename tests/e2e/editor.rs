@@ -59,6 +59,7 @@ fn errors_appear_at_their_line() {
     paste(&page, "fn on_start() {\n    this.x = 1;\n    let = 2;\n}\n");
     wait_for_line_class(&page, "is-failed", 3);
     assert!(page.select(".code-problem").text().contains("Line 3"));
+    page.speech();
     page.find_by_prefix("button", "Run").click();
     page.wait_for_speech("line 3");
     page.assert_accessible();

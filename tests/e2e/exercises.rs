@@ -83,6 +83,8 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
     student.wait_until_settled();
     student.select("#stage [data-node=B] .body").click();
     student.find("menuitem", "Isolate").click();
+    // Start recording, because the narration may follow the verdict.
+    student.speech();
     student.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
     student.find("button", "Play").click();
     student.find("heading", "Solved in one action");

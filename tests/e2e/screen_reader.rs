@@ -9,7 +9,7 @@ use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 impl Page {
     /// The announcements since the first call, starting with the one that was then current.
-    fn speech(&self) -> Vec<String> {
+    pub(crate) fn speech(&self) -> Vec<String> {
         let script = "const region = document.querySelector('#announcer[aria-live=polite]');
             if (region && !region.spoken) {
                 region.spoken = [region.textContent];
