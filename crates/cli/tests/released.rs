@@ -199,6 +199,19 @@ fn released_gradebook_exports_keep_their_columns_and_grades() {
     }
 }
 
+/// The first exports have no records, so only a column's title says which item it scores.
+#[test]
+fn released_gradebook_keeps_its_scores_if_its_titles_are_capitalized() {
+    let released = include_str!("released/assignment/gradebook.csv");
+    let (titles, rows) = released.split_once('\n').expect("a header");
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("capitalized.csv");
+    std::fs::write(path, format!("{}\n{rows}", titles.to_uppercase())).expect("a writable file");
+    let report = json_output(
+        "grade --scores TMP/capitalized.csv --assignment assignment/homework.toml --json",
+    );
+    assert_eq!(report["students"][0]["final_points"], 21.75);
+}
+
 /// Only the build that saved a result reuses it, but every build must accept and keep the file.
 #[test]
 fn released_resume_files_open_and_keep_their_results() {

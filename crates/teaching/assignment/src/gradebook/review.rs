@@ -11,6 +11,7 @@ use super::lms::{GradeColumn, is_points};
 use super::{Decision, Decisions, Flag, FlagKind, Gradebook, MarkStatus, Row, Ruling};
 use crate::error::excerpt;
 use crate::points::Points;
+use crate::table::fold_title;
 
 impl Gradebook {
     /// Returns the text of a decision, or `None` if it has never been made.
@@ -205,13 +206,20 @@ impl Gradebook {
             .filter(|it| it.source.sender == own.source.sender && it.link == own.link);
         let mut imported = ImportedDecisions::default();
         for (id, score) in copies.flat_map(|it| &it.scores) {
-            let Some(item) = self.items.iter().position(|task| task.id == *id) else { continue };
+            let Some(item) = self.item_in_title(id) else { continue };
             let is_text = self.scored(index).get(item).is_some_and(|it| it.mark.text.is_some());
             if is_text && self.decision(index, Decision::Score(item)).is_none() {
                 imported.add(&row.keys, Decision::Score(item), score, None);
             }
         }
         self.decisions.extend(imported.merge());
+    }
+
+    /// Finds the item with the ID from a column's title, whose case may have been changed. Two IDs
+    /// can differ only in case, so an exact match wins.
+    fn item_in_title(&self, id: &str) -> Option<usize> {
+        let exact = self.items.iter().position(|task| task.id == id);
+        exact.or_else(|| self.items.iter().position(|task| fold_title(&task.id) == fold_title(id)))
     }
 
     /// Recomputes a row's marks from its automatic scores, the lab results and the decisions.
@@ -305,7 +313,7 @@ impl Gradebook {
             return Some(Flag::new(FlagKind::Unchecked, text));
         }
         let scores = &self.entries[self.rows[row].entry?].scores;
-        let (_, score) = scores.iter().find(|(id, _)| *id == self.items[item].id)?;
+        let (_, score) = scores.iter().find(|(id, _)| self.item_in_title(id) == Some(item))?;
         let is_automatic = !mark.status.is_pending() && mark.status != MarkStatus::Scored;
         (is_automatic && Points::parse(score) != Some(mark.points)).then(|| {
             let text = tr!(
