@@ -75,7 +75,8 @@ fn generator_readme_families() {
 #[ignore = "overwrites a tracked file"]
 fn generator_readme_picture() {
     let page = PageBuilder::new(PARTITION).size(1280, 800).open();
-    page.select(".protocol-view svg"); // Wait for the side panel, which loads last.
+    // Wait for the side panel, which loads last, and for the loading bar to disappear.
+    page.select("html:not([data-loading]) .protocol-view svg");
     let screenshot = page.screenshot("readme");
     fs::copy(screenshot, repository().join(".github/picture.png"))
         .expect("failed to copy the screenshot");
