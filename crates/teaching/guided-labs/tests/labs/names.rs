@@ -4,7 +4,7 @@ use quorate_core::Language::English;
 use quorate_guided_labs::{Failure, Step, TestPlan, TestRun};
 
 use crate::runner::replay;
-use crate::variants::faulty_variants;
+use crate::variants::{faulty_variants, variant_code};
 use crate::{gossip, patched_solution, solution, step, test_run, token_ring};
 
 const TIMERS: &str = "election heartbeat retry resend retransmit gossip";
@@ -91,6 +91,14 @@ fn renamed_field_is_read_safely_if_a_node_does_not_reply() {
     let code = patched_solution(step, &[(reply, &format!("if !granted {{ return; }} {reply}"))]);
     let failure = failure(step, "2/timers", &rename(&code, "granted")).expect("a silent denial");
     assert!(failure.message.get(English).contains("did not reply"), "{:?}", failure.message);
+}
+
+#[test]
+fn only_a_sticky_leader_may_ignore_candidates_without_the_leader_field() {
+    let [faulty, safe] = ["raft-leader-ignores-candidates", "raft-sticky-leader"]
+        .map(|name| failure(step("raft/5"), "old-leader", &rename(&variant_code(name), "leader")));
+    assert_eq!(faulty.expect("the bug should be found").original.property, "TermRules");
+    assert_eq!(safe, None);
 }
 
 /// Set `VARIANTS` to a comma-separated list such as `paxos,figure-8 timers` to choose the cases.

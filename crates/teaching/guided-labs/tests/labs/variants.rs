@@ -48,6 +48,10 @@ pub(crate) fn faulty_variants() -> Vec<(String, Step, String)> {
     faulty.map(|(name, variant)| (name, variant.last_step(), variant.code())).collect()
 }
 
+pub(crate) fn variant_code(name: &str) -> String {
+    variants()[name].code()
+}
+
 impl Variant {
     fn last_step(&self) -> Step {
         find_lab(&self.lab).expect("the lab should exist").last_step()

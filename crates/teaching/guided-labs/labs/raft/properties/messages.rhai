@@ -9,7 +9,14 @@ fn invariant_term_rules(nodes, event) {
     let term = nodes[i].disk.term;
     if event.type == "start" { this[who] = #{ voted: term, contact: if event.time > 0 { event.time } }; }
     let before = this[who];
-    this[who] += #{ role: role, term: term, leader: nodes[i].leader };
+    // If the code does not use this.leader, infer it from the term's AppendEntries.
+    let leader = nodes[i].leader;
+    if leader != () {
+        this.has_leader_field = true;
+    } else if this.has_leader_field != true && term == before.term {
+        leader = before.leader;
+    }
+    this[who] += #{ role: role, term: term, leader: leader };
     if role == "candidate" { this[who].voted = term; }
     if before.role == "leader" { this[who].contact = event.time; }
     if event.type == "timer" { this[who].heard = (); }
@@ -17,6 +24,7 @@ fn invariant_term_rules(nodes, event) {
     let kind = event.msg.type;
     if kind == "AppendEntries" && event.msg.term == term {
         this[who] += #{ contact: event.time, heard: event.from };
+        if this.has_leader_field != true { this[who].leader = event.from; }
     }
     if event.msg.term == before.term && kind != "RequestVote" || !is_lab_message(event.msg) { return; }
     let response = ();
@@ -77,7 +85,7 @@ fn invariant_term_rules(nodes, event) {
             node: i,
         };
     }
-    if must_vote && !is_old && response.granted == false && before.voted != term && nodes[i].leader == ()
+    if must_vote && !is_old && response.granted == false && before.voted != term && leader == ()
         && nodes[event.from].role == "candidate" && nodes[event.from].disk.term == term
         && log_rank(nodes[event.from].disk.log ?? []) >= log_rank(nodes[i].disk.log ?? []) {
         return #{
