@@ -155,3 +155,15 @@ fn language_can_be_switched_while_loading() {
     page.find("button", "中文");
     assert_eq!(page.select(".inspector > p").text(), summary(Language::English));
 }
+
+#[test]
+fn without_webassembly_the_error_links_to_the_article() {
+    let page = PageBuilder::new("#/lab?preset=raft/partition&stop=2")
+        .with_script("delete window.WebAssembly")
+        .open();
+    let notice = page.select(".notices.is-fatal").text();
+    assert!(notice.contains("WebAssembly") && !notice.contains("Reload"), "{notice}");
+    page.find("link", "Read the articles instead.").click();
+    page.select(".step-figure a[href*='raft/partition&stop=2']");
+    page.take_console(); // the browser may warn about the unused preload
+}

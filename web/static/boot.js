@@ -62,6 +62,10 @@
       "The page could not be loaded: the iframe is not allowed to fetch its files. Open this URL in a new window:",
       "页面无法加载：当前 iframe 无权读取所需文件。请在新窗口中打开此链接：",
     ],
+    noWebAssembly: [
+      "Quorate needs WebAssembly, which is turned off in this browser, perhaps by a security mode.",
+      "Quorate 需要 WebAssembly，但当前浏览器已将其关闭，可能是启用了安全模式。",
+    ],
     unreachable: [
       "The page could not be loaded: the server is unreachable. Check your connection and reload.",
       "页面无法加载：网络已中断。请在网络恢复后重新加载。",
@@ -129,6 +133,14 @@
       const link = document.createElement("a");
       Object.assign(link, { href: location.href, target: "_blank", textContent: location.href });
       notice.querySelector("span").append(" ", link);
+    } else if (kind === "noWebAssembly") {
+      const lesson = findLesson();
+      const page = lesson ? LESSON_PAGES[lesson.name] : "index";
+      for (const [lang, textContent] of [["en", "Read the articles instead."], ["zh-CN", "也可以直接阅读图文版。"]]) {
+        const link = document.createElement("a");
+        Object.assign(link, { href: `read/${lang}/${page}.html`, lang, textContent });
+        notice.querySelector("span").append(" ", link);
+      }
     } else if (kind !== "folder") {
       // Reloading without a connection would lose the page.
       const [label, translation, onclick] =
@@ -164,9 +176,11 @@
   policy.content = Object.entries(directives).map((directive) => directive.join(" ")).join("; ");
   document.head.append(policy);
 
+  const hasWebAssembly = typeof WebAssembly !== "undefined";
+
   // A panic is unrecoverable, but the URL still contains the run.
   const reportPanic = ({ error, reason = error }) => {
-    if (!(reason instanceof WebAssembly.RuntimeError)) return;
+    if (!hasWebAssembly || !(reason instanceof WebAssembly.RuntimeError)) return;
     // A modal dialog would cover the notice and disable its button.
     for (const dialog of document.querySelectorAll("dialog[open]")) dialog.close();
     showError("panic");
@@ -455,6 +469,8 @@
     stillLifetime.abort();
     delayedStill = setTimeout(() => startStill(null), TEXT_DELAY_MS);
   });
+
+  if (!hasWebAssembly) return showError("noWebAssembly");
 
   const reportProgress = async ({ body }) => {
     const reader = body.getReader();
