@@ -70,11 +70,11 @@ fn play_lesson(page: &Page) {
 /// like a PNG or a GIF's frame, must match an image that had time, and not one without the font.
 fn export_picture(page: &Page) {
     page.evaluate(CAPTURE_DOWNLOADS);
-    for button in ["[aria-label=Share]", "#share-picture", ".share-actions > :nth-child(3)"] {
+    for button in ["[aria-label=Share]", "#export-picture", ".export-actions > :nth-child(3)"] {
         page.select(button).click();
     }
     page.evaluate(
-        "const preview = document.querySelector('canvas.share-preview');
+        "const preview = document.querySelector('canvas.export-preview');
          const matches = async (svg) => {
              const image = new Image();
              image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));

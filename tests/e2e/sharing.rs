@@ -14,9 +14,9 @@ impl Page {
 
     /// Enters the range of a figure.
     pub(crate) fn set_range(&self, range: [u32; 2]) {
-        self.select(".share-row input");
+        self.select(".export-row input");
         self.evaluate(&format!(
-            "document.querySelectorAll('.share-row input').forEach((field, index) => {{
+            "document.querySelectorAll('.export-row input').forEach((field, index) => {{
                  field.value = {range:?}[index];
                  field.dispatchEvent(new Event('change', {{ bubbles: true }}));
              }})"

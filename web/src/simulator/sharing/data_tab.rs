@@ -68,7 +68,7 @@ pub(super) fn data_tab(sim: &SimulatorContext, shared: &Shared, scenario: Scenar
             </div>
             <details class="fold">
                 <summary>{ tr!(sim, "Mermaid options") }</summary>
-                <div class="share-row">{ shared.time_fields(sim, window) }</div>
+                <div class="export-row">{ shared.time_fields(sim, window) }</div>
                 { has_kinds.then(|| shared.kind_fields(sim)) }
             </details>
             <Deferred part={DeferredComponent::Handout}

@@ -86,13 +86,13 @@ pub(super) fn EmbedTab(shared: &Shared) -> Html {
     html! {
         <>
             // A new element adds no entry to the browser's history, unlike a new `src`.
-            <div class="share-preview">
+            <div class="export-preview">
                 <iframe key={source.clone()} src={source.clone()}
                     title={tr!(sim, "Preview of the embed")} />
             </div>
-            <div class="share-row">{ shared.view_field(&sim) }</div>
+            <div class="export-row">{ shared.view_field(&sim) }</div>
             if is_figure {
-                <div class="share-row">{ shared.time_fields(&sim, window) }</div>
+                <div class="export-row">{ shared.time_fields(&sim, window) }</div>
             }
             <CopyField label={tr!(sim, "Embed")} button={tr!(sim, "Copy embed code")}
                 text={code} multiline={is_slide} class="is-primary" />

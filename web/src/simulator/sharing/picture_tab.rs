@@ -80,9 +80,9 @@ pub(super) fn PictureTab(shared: &Shared) -> Html {
     let saved_note = state.saved_gif.as_ref().map(|(_, note)| *note).map(Ok);
     html! {
         <>
-            <canvas class="share-preview" ref={canvas} role="img" aria-label={text} />
+            <canvas class="export-preview" ref={canvas} role="img" aria-label={text} />
             { fields(&sim, shared, &state) }
-            <div class="buttons share-actions">
+            <div class="buttons export-actions">
                 if is_animated {
                     { gif_button(&sim, &state) }
                 } else {
@@ -127,7 +127,7 @@ fn fields(sim: &SimulatorContext, shared: &Shared, state: &UseStateHandle<State>
     };
     html! {
         <>
-            <div class="share-row">
+            <div class="export-row">
                 { shared.view_field(sim) }
                 if sim.mode() == Mode::Lesson || sim.player(Player::can_guide) {
                     <div class="segmented">
@@ -137,7 +137,7 @@ fn fields(sim: &SimulatorContext, shared: &Shared, state: &UseStateHandle<State>
                 }
             </div>
             if is_animated || figure.view == View::SpaceTime {
-                <div class="share-row">
+                <div class="export-row">
                     if sim.player(|it| figure.has_steps(it)) {
                         { shared.step_fields(sim) }
                     } else {

@@ -36,10 +36,10 @@ enum Tab {
 }
 
 const TABS: [(Tab, &str, &Phrase<0>); 4] = [
-    (Tab::Link, "share-link", phrase!("Link")),
-    (Tab::Picture, "share-picture", phrase!("Picture" as share)),
-    (Tab::Embed, "share-embed", phrase!("Embed")),
-    (Tab::Data, "share-data", phrase!("Data" as share)),
+    (Tab::Link, "export-link", phrase!("Link")),
+    (Tab::Picture, "export-picture", phrase!("Picture" as share)),
+    (Tab::Embed, "export-embed", phrase!("Embed")),
+    (Tab::Data, "export-data", phrase!("Data" as share)),
 ];
 
 thread_local! {
@@ -114,8 +114,8 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     });
     html! {
         <Dialog title={tr!(sim, "Share")} onclose={props.onclose.clone()}>
-            { tab_list("share-panel", tabs.into()) }
-            <div id="share-panel" role="tabpanel" aria-labelledby={TABS[*tab as usize].1}>
+            { tab_list("export-panel", tabs.into()) }
+            <div id="export-panel" role="tabpanel" aria-labelledby={TABS[*tab as usize].1}>
                 { content }
                 if has_submission(&sim.session) && *tab == Tab::Link {
                     <p class="note">

@@ -29,6 +29,9 @@ const COMPONENTS: [(&str, &str); 7] = [
 const PLACEMENT: &str = "--button align-self content display flex: grid height inset justify-self \
     margin max-width min-width order outline-offset position width";
 
+/// Filter lists for social media buttons hide selectors such as `.share-row` on every site.
+const BLOCKED_NAMES: [&str; 4] = [".share-", "#share-", ".sharing", ".social"];
+
 /// The height of a touch target, which applies to every kind of control.
 const TOUCH_TARGET: &str = "min-height: 44px";
 
@@ -62,6 +65,9 @@ fn violations(file: &File) -> Vec<String> {
         }
         if TOO_NEW.iter().any(|feature| line.contains(feature)) {
             report("the oldest supported browsers lack this feature");
+        }
+        if BLOCKED_NAMES.iter().any(|name| line.contains(name)) {
+            report("ad blockers hide elements with such names");
         }
         if has_unknown_breakpoint(line) {
             report(&format!("use one of the breakpoints {BREAKPOINTS:?}"));
@@ -199,6 +205,7 @@ fn each_kind_of_violation_is_detected() {
     for (text, count) in [
         (".card {", 1),
         ("@layer cards {", 1),
+        ("  .share-row {", 1),
         ("  @media (max-width: 700px) {", 1),
         ("  .card { font-size: 0.9rem; }", 1),
         ("    gap: 0 0.4rem;", 1),
