@@ -1,6 +1,13 @@
 // Boots the single-file build; `cargo xtask dist` inlines this script. Browsers do not load modules
 // or wasm from `file:` URLs, so both are embedded in the document as Base64.
 (async () => {
+  if (typeof WebAssembly === "undefined") {
+    document.body.innerHTML = `<div class="notices is-fatal" role="alert"><p class="notice"><span>
+      Quorate needs WebAssembly, which is turned off in this browser.
+      <span lang="zh-CN">Quorate 需要 WebAssembly，但当前浏览器已将其关闭。</span></span></p></div>`;
+    return;
+  }
+
   const files = new Map();
   for (const { dataset, textContent } of document.querySelectorAll("script[data-file]")) {
     files.set(dataset.file, () => Uint8Array.from(atob(textContent), (it) => it.charCodeAt(0)));
