@@ -115,7 +115,12 @@ mod smoke {
         page.find("button", "Menu").click();
         page.find("button", "Present").click();
         page.wait_until_gone("button", "Share");
-        for (key, text) in [(Key::PageDown, "D votes for E"), (Key::PageUp, "E times out")] {
+        for (key, text) in [
+            (Key::PageDown, "D votes for E"),
+            (Key::PageUp, "E times out"),
+            (Key::Down, "D votes for E"),
+            (Key::Up, "E times out"),
+        ] {
             page.flush_effects();
             page.key(key);
             wait_for_sentence(&page, text);

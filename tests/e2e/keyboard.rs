@@ -237,3 +237,25 @@ fn shortcuts_can_be_disabled() {
     assert_eq!(state["time"].as_f64(), Some(470.0));
     page.find("button", "Play");
 }
+
+#[test]
+fn vertical_arrows_change_the_step_only_in_a_slide() {
+    const LESSON: &str = "#/lab?preset=totem/wait-for-token&stop=2";
+    let page = PageBuilder::new(&format!("?ui=slide{LESSON}")).reduced_motion().open();
+    page.wait_until_settled();
+    let title = || page.select("#story-title").text();
+    for key in [Key::Up, Key::Down] {
+        let before = title();
+        page.flush_effects();
+        page.key(key);
+        assert!(page.wait(|| (title() != before).then_some(())).is_some(), "still at {before}");
+    }
+    drop(page);
+
+    let page = PageBuilder::new(LESSON).open();
+    page.select("#story-title");
+    page.wait_until_settled();
+    page.evaluate("onkeydown = (event) => { window.canScroll = !event.defaultPrevented }");
+    page.key(Key::Down);
+    page.wait_until("the browser to get the key", "return window.canScroll === true");
+}

@@ -61,14 +61,16 @@ shortcuts! {
             phrase!("Continue (works with a clicker)");
         Back [key("ArrowLeft")], ClickerBack [key("PageUp")] =
             phrase!("Go back one step. Page Up also resumes a lesson that you left");
+        SlideBack [key("ArrowUp")], SlideNext [key("ArrowDown")] =
+            phrase!("Go back or continue in a presentation or a slide");
         Answer [key(DIGITS)] = phrase!("Choose an answer");
         Exit [key("Escape")] = phrase!("Exit the lesson, except in the course");
     }
 
     phrase!("Presenting without a lesson") => enum PresentationKey {
         PlayOrPause [key(" ")] = phrase!("Play or pause");
-        Next [key("ArrowRight"), key("PageDown")] = phrase!("Next sentence");
-        Previous [key("ArrowLeft"), key("PageUp")] = phrase!("Previous sentence");
+        Next [key("ArrowRight"), key("ArrowDown"), key("PageDown")] = phrase!("Next sentence");
+        Previous [key("ArrowLeft"), key("ArrowUp"), key("PageUp")] = phrase!("Previous sentence");
     }
 
     phrase!("In the cluster view or a protocol diagram") => enum ViewKey {

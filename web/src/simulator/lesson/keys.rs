@@ -13,7 +13,7 @@ use super::presentation::exit_presentation;
 use crate::platform::browser::{self, is_typing};
 use crate::shortcuts::{self, GeneralKey, LessonKey, PresentationKey, Shortcut};
 use crate::simulator::context::SimulatorContext;
-use crate::state::{AppAction, Selection, Tool};
+use crate::state::{AppAction, DisplayMode, Selection, Tool};
 
 /// A CSS selector for the elements that handle Space, arrow keys or digits themselves.
 const INTERACTIVE: &str = "input, textarea, select, button, a, summary, dialog, [role=menu], \
@@ -56,20 +56,20 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     }
     if sim.mode() != Mode::Lesson
         && sim.player(Player::suspended_step).is_some()
-        && LessonKey::of(event) == Some(LessonKey::ClickerBack)
+        && lesson_key(sim, event) == Some(LessonKey::ClickerBack)
     {
         sim.send(Command::ReturnToLesson);
         return true;
     }
     if sim.mode() != Mode::Lesson && sim.app.previous_display_mode.is_some() {
-        return handle_presentation_key(sim, event);
+        return !is_typing(event) && handle_presentation_key(sim, event);
     }
     if sim.mode() != Mode::Lesson {
         return false;
     }
     // Few elements use the keys that a presentation remote sends.
     let is_clicker_available = !is_within("input, textarea, select, dialog, [role=slider]");
-    let Some(key) = LessonKey::of(event) else { return false };
+    let Some(key) = lesson_key(sim, event) else { return false };
     match key {
         LessonKey::ClickerNext if is_clicker_available => go_forward(sim),
         LessonKey::ClickerBack if is_clicker_available => sim.send(Command::Back),
@@ -90,6 +90,17 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         _ => return false,
     }
     true
+}
+
+/// Some remotes send Up and Down instead of Page Up and Page Down. Outside slides, those keys must
+/// scroll. A focused diagram or menu has already consumed them.
+fn lesson_key(sim: &SimulatorContext, event: &KeyboardEvent) -> Option<LessonKey> {
+    let is_slide = sim.app.presentation.display_mode == DisplayMode::Slide;
+    match LessonKey::of(event)? {
+        LessonKey::SlideNext if is_slide => Some(LessonKey::ClickerNext),
+        LessonKey::SlideBack if is_slide => Some(LessonKey::ClickerBack),
+        key => Some(key),
+    }
 }
 
 /// Continues the lesson. In the course, the keys also lead from one lesson to the next.
