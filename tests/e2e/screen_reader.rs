@@ -147,3 +147,24 @@ fn an_exercise_announces_its_task_and_then_its_solution() {
     page.evaluate("quorate.act('cut B-ACDE'); quorate.play()");
     page.wait_for_speech("Solved in one action.");
 }
+
+#[test]
+fn navigation_links_focus_the_heading_of_their_page() {
+    let page = PageBuilder::new("#/gallery/compare").open();
+    page.select(".section-tabs");
+    for (href, heading) in [
+        ("#/learn", "Start here"),
+        ("#/gallery", "Protocols"),
+        ("#/gallery/incidents", "Incidents"),
+        ("#/gallery/exercises", "Exercises"),
+        ("#/editor/labs", "Guided labs"),
+        ("#/gallery/lectures", "Teach a course"),
+    ] {
+        page.select(&format!("nav a[href='{href}']")).press(&Key::Enter);
+        let script = format!(
+            "const focused = document.activeElement;
+            return focused.matches('main h2') && focused.textContent.startsWith('{heading}')"
+        );
+        page.wait_until(heading, &script);
+    }
+}

@@ -39,7 +39,7 @@ pub(crate) use menu_keyboard::{focus_first_item, menu_keyboard};
 pub(crate) use picture::Picture;
 pub(crate) use portal::{HEADER_BUTTONS, HEADER_TITLE, Portal};
 pub(crate) use screen_reader::{Announce, DiagramText, stand_in};
-pub(crate) use section_tabs::SectionTabs;
+pub(crate) use section_tabs::{SectionTabs, focus_page_on_click};
 pub(crate) use tab_list::{TabItem, tab_list};
 pub(crate) use terms::{marked_text, step_text};
 pub(crate) use text_box::TextBox;

@@ -1,9 +1,39 @@
 //! The title of a section of the site, with its pages as tabs.
 
-use quorate_catalog::locate;
-use yew::{Html, component, html};
+use std::cell::Cell;
 
+use gloo::utils::document;
+use quorate_catalog::locate;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::{Callback, Html, MouseEvent, component, html, use_effect};
+
+use crate::platform::browser;
 use crate::state::use_app;
+
+thread_local! {
+    /// The target of the navigation link that the user followed, until that page has appeared.
+    static FOLLOWED_LINK: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// The click handler of a navigation link. Changing the fragment leaves the focus on the link, so a
+/// screen reader would not announce the page. Back and the search field do not move the focus.
+pub(crate) fn focus_page_on_click(href: &'static str) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        if browser::fragment() == href {
+            focus_heading();
+        } else {
+            FOLLOWED_LINK.set(Some(href));
+        }
+    })
+}
+
+fn focus_heading() {
+    if let Ok(Some(heading)) = document().query_selector("main h2") {
+        let _ = heading.set_attribute("tabindex", "-1");
+        let _ = heading.unchecked_into::<HtmlElement>().focus();
+    }
+}
 
 /// Shows the section that contains the current route, if any.
 #[component]
@@ -11,12 +41,20 @@ pub(crate) fn SectionTabs() -> Html {
     let app = use_app();
     let language = app.language();
     let location = locate(&app.route.fragment()).filter(|_| !app.presentation.is_embedded());
+    let href = location.map(|(_, page)| page.href);
+    use_effect(move || {
+        if href.is_some() && FOLLOWED_LINK.get() == href {
+            FOLLOWED_LINK.set(None);
+            focus_heading();
+        }
+    });
     let Some((section, current)) = location else { return Html::default() };
     html! {
         <nav class="section-tabs" aria-label={section.label.as_str(language)}>
             <b>{ section.label.as_str(language) }</b>
             for page in section.pages {
-                <a href={page.href} aria-current={(page.href == current.href).then_some("page")}>
+                <a href={page.href} aria-current={(page.href == current.href).then_some("page")}
+                    onclick={focus_page_on_click(page.href)}>
                     { page.label.as_str(language) }
                 </a>
             }

@@ -15,7 +15,7 @@ use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::platform::priority::Priority;
 use crate::simulator::lesson::PresentItem;
 use crate::state::{AppAction, AppContext, GalleryPage, HelpPage, Theme, use_app};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, focus_page_on_click, icon};
 
 const MENU_BUTTON_ID: &str = "site-menu";
 
@@ -102,7 +102,8 @@ fn links(app: &AppContext) -> Html {
     let current = locate(&app.route.fragment()).map(|(section, _)| section.href());
     let links = SITE_SECTIONS.iter().map(|it| {
         html! {
-            <a href={it.href()} aria-current={(current == Some(it.href())).then_some("true")}>
+            <a href={it.href()} aria-current={(current == Some(it.href())).then_some("true")}
+                onclick={focus_page_on_click(it.href())}>
                 { it.label.as_str(app.language()) }
             </a>
         }
