@@ -168,3 +168,11 @@ fn navigation_links_focus_the_heading_of_their_page() {
         page.wait_until(heading, &script);
     }
 }
+
+#[test]
+fn the_document_title_names_the_lab_step() {
+    let page = PageBuilder::new("#/editor/labs/token-ring/2").open();
+    let heading = page.select(".guide h2").text();
+    page.wait_until_settled();
+    assert_eq!(page.title(), format!("{heading} · Quorate"));
+}

@@ -20,8 +20,9 @@ pub(crate) fn PageTitle() -> Html {
         Route::Home => Some(tr!(language, "A playground for distributed protocols")),
         Route::Course => Some(COURSE.title.as_str(language)),
         Route::Gallery(_) => Some(gallery::title(&app.route).as_str(language)),
-        Route::Editor(_) => Some(tr!(language, "Write your own")),
-        Route::Simulator(_) | Route::Experiment(..) | Route::Assignment(..) => None,
+        Route::Editor(_) | Route::Simulator(_) | Route::Experiment(..) | Route::Assignment(..) => {
+            None
+        }
     };
     use_effect_with(name, |name| name.iter().for_each(|name| browser::set_title(name)));
     Html::default()

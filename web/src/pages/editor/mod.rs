@@ -33,8 +33,10 @@ mod workspace;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use yew::{Html, component, html, use_memo, use_mut_ref};
+use quorate_core::tr;
+use yew::{Html, component, html, use_effect_with, use_memo, use_mut_ref};
 
+use crate::platform::browser;
 use crate::platform::needs::{Needs, use_needs};
 use crate::state::{EditorPage, use_app};
 use crate::widgets::loading;
@@ -65,7 +67,14 @@ pub(crate) fn Editor() -> Html {
     {
         *open_document = (Rc::new(Cell::new(document)), open_document.1.wrapping_add(1));
     }
-    if EditorPage::from_route(&app.route) == Some(EditorPage::Labs) {
+    let is_lab_list = EditorPage::from_route(&app.route) == Some(EditorPage::Labs);
+    let title = match document.step() {
+        _ if is_lab_list => tr!(app.language(), "Guided labs").to_owned(),
+        Some(step) => step.full_title(app.language()),
+        None => tr!(app.language(), "Write your own").to_owned(),
+    };
+    use_effect_with(title, |title| browser::set_title(title));
+    if is_lab_list {
         return html! { <LabList /> };
     }
     if !is_ready {
