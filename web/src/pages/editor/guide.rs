@@ -102,7 +102,11 @@ fn progress(current: Step, language: Language) -> Html {
         html! {
             <a href={step_url(step)} class={classes!(is_completed.then_some("is-completed"))}
                 aria-label={format!("{title}{suffix}")} {title}
-                aria-current={(step == current).then_some("step")} />
+                aria-current={(step == current).then_some("step")}>
+                if is_completed {
+                    { icon(Icon::Check) }
+                }
+            </a>
         }
     });
     html! {

@@ -67,12 +67,13 @@ pub(super) fn Scrubber() -> Html {
         })
     };
     let onpointerup = Callback::from(move |_: PointerEvent| dragging.set(false));
-    let marks = marks.iter().map(|(slot, mark)| {
-        let (y, height) = mark_extent(*mark);
-        html! {
-            <rect class={format!("mark {}", class::mark(*mark))} x={slot.to_string()} {y}
-                width="0.7" {height} />
-        }
+    let marks = marks.iter().flat_map(|(slot, mark)| {
+        mark_strokes(*mark).iter().map(move |&(y, height)| {
+            html! {
+                <rect class={format!("mark {}", class::mark(*mark))} x={slot.to_string()} {y}
+                    width="0.7" {height} />
+            }
+        })
     });
     html! {
         <div class="scrubber" role="slider" tabindex="0" ref={track}
@@ -205,13 +206,16 @@ fn onkeydown(sim: &SimulatorContext, end: Tick) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The top and the height of a mark, which tell the kinds apart without color.
-const fn mark_extent(mark: Mark) -> (&'static str, &'static str) {
+/// The vertical strokes of a mark, each with its top and height, which tell the kinds apart without
+/// color.
+const fn mark_strokes(mark: Mark) -> &'static [(&'static str, &'static str)] {
     match mark {
-        Mark::Iteration | Mark::Violation => ("0", "10"),
-        Mark::Election => ("3", "7"),
-        Mark::Commit => ("6", "4"),
-        Mark::Fault => ("0", "7"),
-        Mark::TwoLeaders | Mark::Rollback => ("0", "4"),
+        Mark::Violation => &[("0", "10")],
+        Mark::Iteration => &[("0", "2"), ("4", "2"), ("8", "2")],
+        Mark::Election => &[("3", "7")],
+        Mark::TwoLeaders => &[("0", "4"), ("6", "4")],
+        Mark::Commit => &[("6", "4")],
+        Mark::Fault => &[("0", "7")],
+        Mark::Rollback => &[("0", "4")],
     }
 }

@@ -156,7 +156,7 @@ fn Lanes(props: &LanesProps) -> Html {
         <section {class} aria-label={sim.accessible_name(phrase!("Space-time diagram"))}>
             if sim.session.side() == Side::First {
                 { tools::clock_buttons(&sim) }
-                { tools::zoom_buttons(&view) }
+                { tools::window_buttons(&view) }
             }
             <div
                 class="space-time-host"

@@ -60,16 +60,20 @@ pub(super) fn clock_buttons(sim: &SimulatorContext) -> Html {
     }
 }
 
-/// Renders the zoom buttons and the button that makes the diagram follow playback.
-pub(super) fn zoom_buttons(view: &DiagramView) -> Html {
+/// Renders the pan and zoom buttons, and the button that makes the diagram follow playback.
+pub(super) fn window_buttons(view: &DiagramView) -> Html {
     let sim = &view.sim;
     let on_click = |action: fn(&DiagramView)| {
         let view = view.clone();
         Callback::from(move |_: MouseEvent| action(&view))
     };
     let follow = on_click(|view| view.window.set(Window { start: None, ..*view.window }));
+    let earlier = on_click(|view| view.window.set(view.window.earlier(view.sim.now.clock)));
+    let later = on_click(|view| view.window.set(view.window.later(view.sim.now.clock)));
     html! {
         <div class="space-time-tools">
+            { tool_button(sim, Icon::ChevronLeft, phrase!("Pan left"), earlier, false) }
+            { tool_button(sim, Icon::ChevronRight, phrase!("Pan right"), later, false) }
             { tool_button(sim, Icon::Plus, phrase!("Zoom in"), on_click(|view| view.zoom(1, 2)),
                 false) }
             { tool_button(sim, Icon::Minus, phrase!("Zoom out"), on_click(|view| view.zoom(2, 1)),

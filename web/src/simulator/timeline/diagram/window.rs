@@ -54,6 +54,16 @@ impl Window {
         Self { length, start }
     }
 
+    /// Pans back by half of the window's length.
+    pub(super) fn earlier(self, clock: Tick) -> Self {
+        Self { start: Some(self.bounds(clock).0.saturating_sub(self.length / 2)), ..self }
+    }
+
+    /// Pans forward by half of the window's length.
+    pub(super) fn later(self, clock: Tick) -> Self {
+        Self { start: Some(self.bounds(clock).0.saturating_add(self.length / 2)), ..self }
+    }
+
     /// Centers the window on `tick`, unless that time is already visible.
     pub(super) fn panned_to(self, tick: Tick, clock: Tick) -> Self {
         let (start, end) = self.bounds(clock);
@@ -82,6 +92,15 @@ mod tests {
             None,
             "the anchor is not visible"
         );
+    }
+
+    #[test]
+    fn buttons_pan_by_half_a_window() {
+        let (start, end) = FOLLOWING_WINDOW.bounds(CLOCK);
+        let earlier = FOLLOWING_WINDOW.earlier(CLOCK);
+        assert_eq!(earlier.start, Some(start - SECOND / 2));
+        assert_eq!(earlier.later(CLOCK).bounds(CLOCK), (start, end));
+        assert_eq!(FOLLOWING_WINDOW.earlier(0).start, Some(0));
     }
 
     #[test]
