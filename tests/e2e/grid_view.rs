@@ -44,6 +44,14 @@ fn grid_can_be_partitioned_and_healed() {
 }
 
 #[test]
+fn a_click_partitions_the_grid() {
+    let (page, center) = open();
+    page.find("button", "Partition").click();
+    page.drag(&[center, center], 0);
+    page.find("button", "Heal all links");
+}
+
+#[test]
 fn grid_supports_keyboard() {
     let (page, _) = open();
     page.tab_to("Grid view", false);

@@ -134,7 +134,7 @@ impl GridInput {
         })
     }
 
-    /// Applies the partition when the drag ends.
+    /// Applies the partition when the drag ends. A click splits the grid at the clicked node.
     pub(super) fn onpointerup(&self) -> Callback<PointerEvent> {
         let (sim, host, gesture) = (self.sim.clone(), self.host.clone(), self.cut.clone());
         let canvas = SharedCanvas::clone(&self.canvas);
@@ -142,8 +142,11 @@ impl GridInput {
             if let Some((from, _)) = *gesture {
                 gesture.set(None);
                 canvas.borrow_mut().ignores_next_click = true;
-                let final_cut =
-                    canvas.borrow().diagram.cut_by([from, event_position(&host, &event)]);
+                let final_cut = {
+                    let diagram = &canvas.borrow().diagram;
+                    let drawn = diagram.cut_by([from, event_position(&host, &event)]);
+                    drawn.or_else(|| diagram.bisect_at(Some(diagram.node_at(from)?)))
+                };
                 cut(&sim, &canvas, final_cut);
             }
         })
