@@ -263,9 +263,9 @@ fn vertical_arrows_change_the_step_only_in_a_slide() {
 #[test]
 fn escape_closes_a_comparison_panel_without_moving_the_focus() {
     let page = PageBuilder::new("#/lab?s=1.raft.x1~vs.zab~600.end").phone().reduced_motion().open();
-    page.find("button", "Show details").click();
-    page.select(".side.is-open");
     page.wait_until_settled();
+    page.find("button", "Show details").press(&Key::Enter);
+    page.select(".side.is-open");
     page.evaluate("document.querySelector('.scrubber').focus()");
     page.key(Key::Escape);
     page.find("button", "Show details");

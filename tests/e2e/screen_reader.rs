@@ -173,6 +173,6 @@ fn navigation_links_focus_the_heading_of_their_page() {
 fn the_document_title_names_the_lab_step() {
     let page = PageBuilder::new("#/editor/labs/token-ring/2").open();
     let heading = page.select(".guide h2").text();
-    page.wait_until_settled();
+    page.flush_effects();
     assert_eq!(page.title(), format!("{heading} · Quorate"));
 }
