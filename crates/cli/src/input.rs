@@ -169,7 +169,10 @@ fn scenario_with(
             text.push_str("\nconst PROTOCOL = #{};");
         }
         let scenario = parse(Some(&name), &text)?;
-        custom::remember_file(scenario.setup.protocol, argument, None);
+        // Replacement code comes from another file, which is already remembered.
+        if code.is_none() {
+            custom::remember_file(scenario.setup.protocol, argument, None);
+        }
         return Ok(scenario);
     }
     let is_url = argument.contains("s=") || argument.contains("://");

@@ -32,6 +32,14 @@ fn lab_solutions_are_tested_and_failures_replay() {
     assert_eq!(replay.status.code(), Some(1), "{}", stderr(&replay));
     assert!(stdout(&replay).contains("--code "), "{}", stdout(&replay));
 
+    // The replay command runs the code that failed, and not the scenario's own.
+    for lab in [&[][..], &["--lab", "broadcast/1"]] {
+        let output = stdout(&quorate(&[&["run", &failure, "--code", &wrong], lab].concat()));
+        let (_, command) = output.split_once("quorate run ").expect("a replay command");
+        assert!(!command.contains("lab-failure.txt"), "{command}");
+        assert!(lab.is_empty() || command.contains("lab-wrong.rhai"), "{command}");
+    }
+
     // Rhai source that is embedded in a scenario can also be graded.
     let csv = stdout(&grade(&[&failure, "--csv"]));
     let tests = array(&report["rows"][1]["tests"]).len();
