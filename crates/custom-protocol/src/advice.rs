@@ -65,6 +65,29 @@ pub(crate) fn syntax_habit(source: &str, line: u32, column: u32) -> Option<Local
     found.map(|[_, rhai, foreign]| instead_of(foreign, rhai))
 }
 
+/// Explains a character that looks like ASCII, as typed by an input method or a word processor.
+pub(crate) fn lookalike(character: char) -> Option<Localized> {
+    let ascii = match character {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(character) - 0xfee0)?,
+        '。' => '.',
+        '、' => ',',
+        '【' => '[',
+        '】' => ']',
+        '《' => '<',
+        '》' => '>',
+        '“' | '”' | '‘' | '’' => {
+            return Some(localized!("`{character}` is a curly quote; type `\"` instead"));
+        }
+        '\u{3000}' | '\u{a0}' => {
+            return Some(localized!(
+                "this is a full-width or nonbreaking space; type an ordinary space instead"
+            ));
+        }
+        _ => return None,
+    };
+    Some(localized!("`{character}` is a full-width character; type `{ascii}` instead"))
+}
+
 /// Returns the end of the shortest match. A gap never extends into a block or a map.
 fn match_end(pattern: &[&str], words: &[[&str; 2]], start: usize) -> Option<usize> {
     let Some((first, rest)) = pattern.split_first() else { return Some(start) };

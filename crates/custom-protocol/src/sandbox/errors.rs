@@ -5,7 +5,8 @@ use rhai::{AST, EvalAltResult, LexError, ParseError, ParseErrorType};
 
 use super::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
 use crate::advice::{
-    habit, instead_of, is_misspelling, needs_call, syntax_habit, undefined_variable, working_call,
+    habit, instead_of, is_misspelling, lookalike, needs_call, syntax_habit, undefined_variable,
+    working_call,
 };
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::limits::CALL_DEPTH_MAX;
@@ -19,6 +20,9 @@ pub(super) fn unknown_name(name: &str, script: &AST) -> Localized {
 
 /// Describes a parse error. `lexemes` contains the tokens that the parser has consumed.
 pub(super) fn syntax_error(error: &ParseError, source: &str, lexemes: &[Lexeme]) -> Diagnostic {
+    if let Some(diagnostic) = find_lookalike(source, lexemes) {
+        return diagnostic;
+    }
     let (line, column) = line_and_column(error.position());
     let index = lexemes.iter().position(|it| (it.line, it.column) == (line, column));
     let previous = index.and_then(|index| lexemes.get(index.checked_sub(1)?));
@@ -73,6 +77,15 @@ pub(super) fn syntax_error(error: &ParseError, source: &str, lexemes: &[Lexeme])
         return diagnostic;
     }
     describe_syntax(error.err_type(), found).at(line, column)
+}
+
+/// Finds a lookalike that the lexer rejected. The parser may blame the token before it instead.
+fn find_lookalike(source: &str, lexemes: &[Lexeme]) -> Option<Diagnostic> {
+    let rejected =
+        lexemes.iter().find(|lexeme| lexeme.kind == Kind::Symbol && !lexeme.text.is_ascii())?;
+    let line = source.lines().nth((rejected.line as usize).checked_sub(1)?)?;
+    let character = line.chars().nth((rejected.column as usize).checked_sub(1)?)?;
+    Some(rejected.error(lookalike(character)?))
 }
 
 /// True if the comment after the last token of a line is the rest of its statement.

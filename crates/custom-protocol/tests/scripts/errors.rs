@@ -50,6 +50,33 @@ fn compile_errors_have_position_and_hint() {
 }
 
 #[test]
+fn a_lookalike_character_is_reported_with_its_replacement() {
+    for (statement, column, expected) in [
+        ("this.a = 1；", 11, "`；` is a full-width character; type `;`"),
+        ("print（1）;", 6, "type `(`"),
+        ("print （1）;", 7, "type `(`"),
+        ("this。a = 1;", 5, "type `.`"),
+        ("let a = 【1】;", 9, "type `[`"),
+        ("let a = [1、2];", 11, "type `,`"),
+        ("let a = #{ b： 1 };", 13, "type `:`"),
+        ("let a = １;", 9, "type `1`"),
+        ("if 1 《 2 {}", 6, "type `<`"),
+        ("let a = “b”;", 9, "curly quote"),
+        ("\u{3000}let a = 1;", 1, "ordinary space"),
+        ("let\u{a0}a = 1;", 4, "ordinary space"),
+        ("print(`，${max(1，2)}`);", 16, "type `,`"),
+        // Strings and comments may contain any character.
+        ("/* ； */ f(\"，\", `${1}。` a);", 24, "unexpected `a`"),
+        ("let a = '，。';", 9, "double quotes"),
+    ] {
+        let error = check(&format!("fn f() {{\n{statement}\n}}")).expect_err(statement);
+        let message = error.message(Language::English);
+        assert!(message.contains(expected), "{statement}: {message}");
+        assert_eq!((error.line, error.column), (2, column), "{statement}");
+    }
+}
+
+#[test]
 fn runtime_errors_halt_the_node_at_their_line() {
     for (statement, expected) in [
         ("this.term + 1", "`+` cannot be applied to (), integer; `()` usually means"),
