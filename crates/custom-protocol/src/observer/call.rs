@@ -7,7 +7,7 @@ use rhai::Dynamic;
 
 use super::clients::ClientLog;
 use super::deliveries::DeliveryLog;
-use super::nodes::NodesArgument;
+use super::nodes::{Fields, NodesArgument};
 use super::plan::{EventType, PropertyFunction};
 use super::violation;
 use crate::definition::{Definition, Programs};
@@ -21,6 +21,9 @@ use crate::sandbox::{Caller, ClusterInfo, NotApplicable};
 use crate::usage::RateCounter;
 use crate::value::{Size, State, Value};
 use crate::{topic, view};
+
+/// A call that spends more operations than this on copies is copying large values, such as logs.
+const ORDINARY_COPY_OPERATIONS: u64 = 1_000;
 
 /// The data available to a property function.
 pub(super) struct Inputs<'a> {
@@ -75,12 +78,14 @@ pub(super) struct Evaluator {
     pub(super) this: State,
     account: Account,
     operations: RateCounter,
+    /// The total by which calls with whole nodes have exceeded [`ORDINARY_COPY_OPERATIONS`].
+    copy_operations: u64,
 }
 
 impl Evaluator {
     pub(super) fn new(account: Account) -> Self {
         let this = State::new(Value::map(Vec::new()));
-        Self { this, account, operations: RateCounter::default() }
+        Self { this, account, operations: RateCounter::default(), copy_operations: 0 }
     }
 
     /// Continues with the same `this` and the unused budgets of another account.
@@ -105,6 +110,7 @@ impl Evaluator {
         }
         let program = if function.in_checker { &programs.checker } else { &programs.code };
         let is_shared = !program.mutates_argument(&function.name);
+        let has_whole_nodes = nodes.fields == Fields::All;
         let (nodes, size, copied) = nodes.build(&function.reads, inputs, is_shared);
         let (event, event_size) = event.map(|event| (event.build)()).unzip();
         let compared = self.this.value().size() + event_size.map_or(0, |it| it.values);
@@ -122,6 +128,11 @@ impl Evaluator {
             Caller::Property(cluster_info, clients.requests.clone(), clients.replies.clone());
         let result = program.call(call, caller);
         spent.set(spent.get() + result.operations);
+        if has_whole_nodes && result.copy_operations > ORDINARY_COPY_OPERATIONS {
+            self.copy_operations += result.copy_operations - ORDINARY_COPY_OPERATIONS;
+            let mut evidence = function.doubts.evidence();
+            evidence.copy_operations = evidence.copy_operations.max(self.copy_operations);
+        }
         if available < PROPERTY_OPERATIONS_MAX && result.operations >= available {
             return Err(to_diagnostic(event_budget_error()));
         }

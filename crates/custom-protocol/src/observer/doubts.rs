@@ -12,6 +12,9 @@ use quorate_scenario::custom::Host;
 use super::plan::{EventType, PropertyFunction};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 
+/// The value of [`Evidence::copy_operations`] above which a run is noticeably slow.
+const COPY_OPERATIONS_MAX: u64 = 5_000_000;
+
 /// The evidence against one property function.
 #[derive(Default)]
 pub(super) struct Evidence {
@@ -21,6 +24,10 @@ pub(super) struct Evidence {
     pub(super) has_untested_events: bool,
     /// True if the function failed with whole nodes, but not with the fields that it names.
     pub(super) has_partial_nodes: bool,
+    /// True if an invariant holds for every event type without reading anything else.
+    pub(super) dismisses_every_event: bool,
+    /// The highest cost of excessive copies in any run, in operations.
+    pub(super) copy_operations: u64,
     /// The built-in fields that hide a different value in a node's state, each with the line that
     /// reads it.
     pub(super) hidden_fields: BTreeMap<&'static str, u32>,
@@ -42,6 +49,13 @@ pub(super) fn warnings(function: &PropertyFunction, host: Host) -> Vec<Diagnosti
     let name = &function.name;
     let evidence = function.doubts.evidence();
     let mut warnings = Vec::from_iter(evidence.unknown_event.clone());
+    if evidence.dismisses_every_event {
+        let message = localized!(
+            "`{name}` checks nothing, because it skips every type of event; check the spelling of \
+             the types that it tests for, such as \"send\" or \"receive\""
+        );
+        warnings.push(message.at(function.line, 0));
+    }
     if !evidence.missed_events.is_empty() || evidence.has_untested_events {
         warnings.push(event_warning(function, &evidence.missed_events).at(function.line, 0));
     }
@@ -50,6 +64,12 @@ pub(super) fn warnings(function: &PropertyFunction, host: Host) -> Vec<Diagnosti
             "`{name}` exceeded a limit or failed with whole nodes, so it received only the fields \
              that it names; name every field that it needs, and avoid copying nodes, as in \
              `nodes[i].term`"
+        );
+        warnings.push(message.at(function.line, 0));
+    } else if evidence.copy_operations > COPY_OPERATIONS_MAX {
+        let message = localized!(
+            "`{name}` slows the run down by copying large values; loops and closures copy whole \
+             nodes, so write `for i in 0..nodes.len()` and read fields as in `nodes[i].term`"
         );
         warnings.push(message.at(function.line, 0));
     }

@@ -6,6 +6,7 @@ use quorate_core::{Parameters, PendingTrigger, Property, PropertyKind, Tick, phr
 use quorate_scenario::custom::Host;
 
 use super::doubts::{self, Doubts};
+use super::event_uses::UnknownTypes;
 use super::nodes::BUILT_IN_FIELDS;
 use super::{audit, event_uses};
 use crate::declarations::{Check, Declarations};
@@ -391,6 +392,14 @@ impl PropertyFunction {
             if !self.observes(event) && !audit::dismisses(self, code, event) {
                 self.audited_events.push(event);
             }
+        }
+        if matches!(self.expectation, PropertyKind::Always)
+            && types.iter().all(|event| audit::dismisses(self, code, *event))
+        {
+            // An unknown type that shows in the code already has a more precise warning.
+            let unknown = UnknownTypes::find(function, outline, types);
+            self.doubts.evidence().dismisses_every_event =
+                unknown.compared.is_none() && unknown.listed.is_none();
         }
     }
 

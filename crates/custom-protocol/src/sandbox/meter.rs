@@ -60,6 +60,8 @@ pub(super) struct Meter {
     /// The accumulated cost. The base cost of an operation is [`VALUES_PER_OPERATION`].
     work: Cell<u64>,
     work_max: Cell<u64>,
+    /// The part of `work` that was spent on copying values other than integers.
+    copy_work: Cell<u64>,
     /// The largest number of values seen in scope.
     values: Cell<u64>,
     /// The cost of scanning the longest string seen.
@@ -82,6 +84,7 @@ impl Meter {
         self.work.set(budget.used * VALUES_PER_OPERATION);
         self.work_max.set(budget.operations * VALUES_PER_OPERATION);
         self.values.set(budget.size.values as u64);
+        self.copy_work.set(0);
         self.string_cost.set(0);
         self.note_string(budget.size.longest_string);
         self.countdown.set(MEASUREMENT_INTERVAL + self.values.get());
@@ -95,6 +98,11 @@ impl Meter {
     /// Returns the failure reason (if any), the weighted operation count and the executed lines.
     pub(super) fn finish(&self) -> (Option<Localized>, u64, Vec<u32>) {
         (self.failure.take(), self.work.get() / VALUES_PER_OPERATION, self.lines.take())
+    }
+
+    /// The part of the weighted operation count that was spent on copies.
+    pub(super) const fn copy_operations(&self) -> u64 {
+        self.copy_work.get() / VALUES_PER_OPERATION
     }
 
     /// Charges for one operation. Returns false if the script must stop.
@@ -143,6 +151,7 @@ impl Meter {
         }
         let weight = Weight::of(value)?;
         self.charge(count * weight.cost);
+        self.copy_work.set(self.copy_work.get() + count * weight.cost);
         self.note_string(weight.longest_string);
         self.update_max_values(weight.values);
         Ok(())

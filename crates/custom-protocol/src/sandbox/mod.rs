@@ -154,6 +154,8 @@ pub(crate) struct CallResult {
     pub(crate) caller: Option<Caller>,
     /// The number of operations, weighted by the size of the data.
     pub(crate) operations: u64,
+    /// The part of `operations` that was spent on copies.
+    pub(crate) copy_operations: u64,
     /// The line numbers of the executed statements, from oldest to newest.
     pub(crate) lines: Vec<u32>,
 }
@@ -286,7 +288,8 @@ impl Sandbox {
                 Err(errors::runtime_error(&error, &script.ast, failure, last_line))
             }
         };
-        CallResult { value, caller: self.context.caller.take(), operations, lines }
+        let copy_operations = meter.copy_operations();
+        CallResult { value, caller: self.context.caller.take(), operations, copy_operations, lines }
     }
 }
 

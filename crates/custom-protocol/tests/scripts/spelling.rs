@@ -112,6 +112,26 @@ fn nodes_that_are_too_large_fall_back_to_the_named_fields() {
 }
 
 #[test]
+fn copying_large_nodes_causes_a_warning_until_they_are_indexed() {
+    let outcome = |body: &str| {
+        let code = format!(
+            r#"fn on_start() {{ this.log = filled(900, #{{}}); this.term = 1; set_timer("t", 20); }}
+            fn on_timer(name) {{ this.at = now(); set_timer("t", 20); }}
+            fn invariant_p(nodes) {{ {body} }}"#
+        );
+        assert!(run("n5", &code).0.passes());
+        warnings(&code, Host::Simulator)
+    };
+    let warning =
+        outcome("for a in nodes { for b in nodes { assert(a.term != 2 || b.term != 2); } }");
+    assert!(warning.starts_with("line 3: `invariant_p` slows the run down"), "{warning}");
+    let indexed = "for i in 0..nodes.len() {
+        for j in 0..nodes.len() { assert(nodes[i].term != 2 || nodes[j].term != 2); }
+    }";
+    assert_eq!(outcome(indexed), "");
+}
+
+#[test]
 fn a_checker_receives_only_what_it_names() {
     let code = r#"fn on_start() { this.n = 1; set_timer("t", 5); }
 --- checker ---
