@@ -32,13 +32,13 @@ fn lab_solutions_are_tested_and_failures_replay() {
     assert_eq!(replay.status.code(), Some(1), "{}", stderr(&replay));
     assert!(stdout(&replay).contains("--code "), "{}", stdout(&replay));
 
-    // The replay command runs the code that failed, and not the scenario's own.
-    for lab in [&[][..], &["--lab", "broadcast/1"]] {
-        let output = stdout(&quorate(&[&["run", &failure, "--code", &wrong], lab].concat()));
-        let (_, command) = output.split_once("quorate run ").expect("a replay command");
-        assert!(!command.contains("lab-failure.txt"), "{command}");
-        assert!(lab.is_empty() || command.contains("lab-wrong.rhai"), "{command}");
-    }
+    // The replay command has the code from `--code`, and not the scenario's own.
+    let edited = format!("{}/lab-edited.rhai", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&edited, starter("broadcast/1") + "// Edited").expect("a writable file");
+    let output = stdout(&quorate(&["run", &failure, "--code", &edited]));
+    let (_, command) = output.split_once("quorate run ").expect("a replay command");
+    let link = command.lines().next().expect("a link");
+    assert!(stdout(&quorate(&["script", link])).contains("// Edited"), "{command}");
 
     // Rhai source that is embedded in a scenario can also be graded.
     let csv = stdout(&grade(&[&failure, "--csv"]));
