@@ -1,5 +1,5 @@
-//! Tests of exercise goals that inspect node logs. Caching must not change the results, and
-//! evaluation cost must be bounded.
+//! Tests of exercises whose goals or properties inspect node logs. Caching must not change the
+//! results, and evaluation cost must be bounded.
 
 use quorate_catalog::{PROTOCOLS, exercise_script};
 use quorate_core::time::SECOND;
@@ -7,6 +7,8 @@ use quorate_core::{Language, NodeId};
 use quorate_lesson::{Condition, Goal, Library, Rejection};
 use quorate_scenario::decode;
 use quorate_simulator::{Detail, FaultIntensity, Record, Run, Setup, generate_trial};
+
+use crate::common::{parse_json_output, run_with_stdin, stdout, string};
 
 #[test]
 fn cached_evaluation_matches_uncached_evaluation() {
@@ -64,4 +66,42 @@ fn scanning_long_logs_counts_toward_the_work_limit() {
     let (with_logs, without_logs) =
         (events_judged("3 have committed SET x 12345"), events_judged("3 leader"));
     assert!(3 * with_logs < 2 * without_logs, "{with_logs} and {without_logs} events");
+}
+
+/// Grades an exercise whose property exceeds the budget within a second if it copies whole nodes.
+fn grade_with_large_nodes(goal: &str, check: &str) -> serde_json::Value {
+    let script = format!(
+        r#"custom nodes=2
+0 goal {goal}
+3100 end
+--- protocol ---
+fn on_start() {{ this.log = filled(900, #{{}}); set_timer("t", 10); }}
+fn on_timer(name) {{
+    this.at = now(); this.in1 = true; this.late = now() > 2000; set_timer("t", 10);
+}}
+fn invariant_p(nodes) {{ for i in 0..15 {{ for node in nodes {{ }} }} {check} }}"#
+    );
+    let link = stdout(&run_with_stdin(&["link", "-"], script));
+    let output = run_with_stdin(&["grade", "-", "--json"], link);
+    parse_json_output(&output, &["rows"])["rows"][0].clone()
+}
+
+#[test]
+fn named_fields_are_mentioned_if_the_goal_uses_a_property() {
+    let row = grade_with_large_nodes("violated P", "nodes[0].late != true");
+    assert_eq!(row["pass"], true, "{row}");
+    assert!(string(&row["reason"]).contains("only the fields that it names"), "{row}");
+}
+
+#[test]
+fn named_fields_do_not_hide_a_violation_that_whole_nodes_showed() {
+    let row = grade_with_large_nodes("at 3000 and not violated P", "nodes[0][`in${1}`] != true");
+    assert_eq!(row["judged"], false, "{row}");
+    assert!(string(&row["reason"]).contains("too much protocol code"), "{row}");
+}
+
+#[test]
+fn named_fields_have_a_budget_too() {
+    let row = grade_with_large_nodes("at 3000", "nodes[0].at != -1 || nodes[0].log == []");
+    assert!(string(&row["reason"]).contains("too much protocol code"), "{row}");
 }

@@ -53,6 +53,16 @@ pub(crate) struct Definition {
     pub(crate) handlers: Vec<Handler>,
     /// See [`Outline::stateless_helpers`].
     pub(crate) stateless_helpers: Vec<Range<u32>>,
+    inference: Inference,
+}
+
+/// How to treat the fields and event types that are inferred from a property's code.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Inference {
+    /// The property receives nothing else.
+    Trusted,
+    /// See [`PropertyPlan::distrust`].
+    Tested,
 }
 
 /// The executable parts of a protocol.
@@ -119,7 +129,7 @@ pub fn compile_with_checker(
     code: &str,
     checker: &str,
 ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
-    let protocol = define(code, checker, None)?;
+    let protocol = define(code, checker, None, Inference::Tested)?;
     inputs::check_opening(protocol).map(|()| protocol)
 }
 
@@ -128,12 +138,16 @@ pub(crate) fn define(
     code: &str,
     checker: &str,
     topic: Option<&'static ScriptedTopic>,
+    inference: Inference,
 ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
     let id = topic.map_or(ProtocolSource::ID, |topic| topic.id);
     let (code, checker) = (normalize(code), normalize(checker));
     let mut registry = REGISTRY.lock().unwrap_or_else(PoisonError::into_inner);
     let is_same = |it: &Definition| {
-        it.meta.id == id && it.source.code == code && it.source.checker == checker
+        it.meta.id == id
+            && it.source.code == code
+            && it.source.checker == checker
+            && it.inference == inference
     };
     if let Some(protocol) = registry.protocols.iter().rfind(|it| is_same(it.0)) {
         return Ok(*protocol);
@@ -146,7 +160,7 @@ pub(crate) fn define(
         );
         return Err(message.at(0, 0));
     }
-    if topic.is_none() {
+    if inference == Inference::Tested {
         plan.distrust(&declarations, &programs.code, &outline);
     }
     let vocabulary = Vocabulary::new(&outline, &declarations, &plan);
@@ -170,6 +184,7 @@ pub(crate) fn define(
         plan,
         skipped,
         handlers,
+        inference,
     }));
     let protocol: &'static RhaiProtocol = Box::leak(Box::new(RhaiProtocol(definition)));
     registry.protocols.push(protocol);
@@ -268,11 +283,21 @@ fn keep_invariants(protocol: &dyn AnyProtocol, ids: &[&str]) -> Option<&'static 
     compile_with_checker(source.code, &lines.join("\n")).ok()
 }
 
+/// See [`Compiler::with_named_fields`].
+fn with_named_fields(protocol: &dyn AnyProtocol) -> Option<&'static dyn AnyProtocol> {
+    let Definition { source, plan, .. } = definition(protocol)?;
+    if !plan.has_extra_work() {
+        return None;
+    }
+    define(source.code, source.checker, None, Inference::Trusted).ok()
+}
+
 /// Registers the compiler, so that [`quorate_scenario::decode`] can decode scenarios that contain a
 /// custom protocol.
 pub fn install() {
     set_compiler(Compiler {
         keep_invariants,
+        with_named_fields,
         unlisted_kinds: |protocol| {
             definition(protocol).map_or(&[], |it| &it.vocabulary.unlisted_kinds)
         },

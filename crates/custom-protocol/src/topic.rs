@@ -3,12 +3,12 @@
 use quorate_core::{Bug, Meta, ProtocolSource, ScriptedTopic, Text, text};
 use quorate_scenario::custom::CompileResult;
 
-use crate::definition::{Definition, compile_error, define};
+use crate::definition::{Definition, Inference, compile_error, define};
 use crate::diagnostic::Diagnostic;
 
 /// Compiles a topic's code. Repeated calls return the same reference.
 pub fn compile_topic(topic: &'static ScriptedTopic, code: &str) -> CompileResult {
-    define(code, "", Some(topic)).map_err(compile_error)
+    define(code, "", Some(topic), Inference::Trusted).map_err(compile_error)
 }
 
 /// If a topic's code has exhausted a budget, returns the reason why the result is unknown. The

@@ -205,6 +205,13 @@ impl PropertyPlan {
         }
     }
 
+    /// True if any function receives whole nodes or is audited.
+    pub(crate) fn has_extra_work(&self) -> bool {
+        self.functions.iter().any(|function| {
+            function.is_users && (function.reads.nodes || !function.audited_events.is_empty())
+        })
+    }
+
     /// The warnings about the properties so far, each with its property's ID.
     pub(crate) fn warnings(&self, host: Host) -> Vec<(&str, Diagnostic)> {
         let warnings = self.functions.iter().filter(|it| it.is_users).flat_map(|function| {

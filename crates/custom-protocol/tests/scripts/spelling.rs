@@ -115,8 +115,8 @@ fn nodes_that_are_too_large_fall_back_to_the_named_fields() {
 fn copying_large_nodes_causes_a_warning_until_they_are_indexed() {
     let outcome = |body: &str| {
         let code = format!(
-            r#"fn on_start() {{ this.log = filled(900, #{{}}); this.term = 1; set_timer("t", 20); }}
-            fn on_timer(name) {{ this.at = now(); set_timer("t", 20); }}
+            r#"fn on_start() {{ this.log = filled(900, #{{}}); this.term = 1; set_timer("t", 40); }}
+            fn on_timer(name) {{ this.at = now(); set_timer("t", 40); }}
             fn invariant_p(nodes) {{ {body} }}"#
         );
         assert!(run("n5", &code).0.passes());

@@ -40,6 +40,8 @@ pub struct Compiler {
     pub compile: fn(&str, &str) -> CompileResult,
     /// Decompresses and compiles the source code from [`ProtocolSource::encoded`].
     pub compile_packed: fn(&str) -> CompileResult,
+    /// See [`with_named_fields`].
+    pub with_named_fields: fn(&dyn AnyProtocol) -> Option<&'static dyn AnyProtocol>,
     /// See [`unlisted_kinds`].
     pub unlisted_kinds: fn(&dyn AnyProtocol) -> &'static [&'static str],
     /// See [`property_warnings`].
@@ -90,6 +92,13 @@ pub fn set_compiler(compiler: Compiler) {
 #[must_use]
 pub fn unlisted_kinds(protocol: &dyn AnyProtocol) -> &'static [&'static str] {
     COMPILER.get().map_or(&[], |compiler| (compiler.unlisted_kinds)(protocol))
+}
+
+/// Returns a cheaper form of a user's protocol, whose properties receive only the fields and events
+/// that they name. Returns `None` if that would save nothing.
+#[must_use]
+pub fn with_named_fields(protocol: &dyn AnyProtocol) -> Option<&'static dyn AnyProtocol> {
+    (COMPILER.get()?.with_named_fields)(protocol)
 }
 
 /// The warnings to show beside a verdict on a user's properties.

@@ -142,6 +142,9 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
             <div class="task-status stack is-compact">
                 if let Some(solution) = &*best_solution {
                     { success_message(&sim, exercise, solution) }
+                    if let Some(caveat) = grade.caveat {
+                        <p class="faint">{ caveat.render(sim.language()) }</p>
+                    }
                     { question_link(&sim, assignment) }
                 }
                 { unsolved_reason(&sim, assignment, exercise, forecast, student_actions) }

@@ -66,7 +66,7 @@ impl<'a> Row<'a> {
             stars,
             actions: grade.actions,
             digest: grade.digest.map(|digest| format!("{digest:x}")),
-            reason: (!pass).then_some(&grade.reason),
+            reason: (!grade.reason.is_empty()).then_some(&grade.reason),
             judged: grade.outcome != Outcome::Ungradable,
             time: grade.solved_at,
             right: grade.correct_answers,
@@ -226,6 +226,7 @@ fn details(grade: &LinkResult, globals: &GlobalOptions) -> String {
     let name_in_link = Some(&grade.name_in_link).filter(|it| !it.is_empty() && **it != grade.name);
     let details =
         details.chain(name_in_link.map(|name| tr!(language(), "the name in the link is “{name}”")));
-    let details: Vec<_> = details.chain((!is_solved).then(|| grade.reason.clone())).collect();
+    let details: Vec<_> =
+        details.chain((!grade.reason.is_empty()).then(|| grade.reason.clone())).collect();
     details.join(tr!(globals.language, "; "))
 }

@@ -69,6 +69,9 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, O
     };
     let mut parts = Vec::from_iter(task.activity.as_ref().map(|_| failure.is_none().into()));
     let mut reasons = Vec::from_iter(failure);
+    if let Some(Judgment { caveat: Some(caveat), .. }) = &replay {
+        reasons.push(caveat.render(language));
+    }
     let has_several_parts = parts.len() + task.questions.len() > 1;
     for (index, question) in task.questions.iter().enumerate() {
         let response = answer.response(index);

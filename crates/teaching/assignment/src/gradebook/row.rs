@@ -72,7 +72,7 @@ pub struct Mark {
     pub points: Points,
     /// The grading status.
     pub status: MarkStatus,
-    /// The reason for any deduction. May be empty.
+    /// The reason for any deduction, and any limit on what was checked. May be empty.
     pub reason: String,
     /// The answer, if the item is a free-text question.
     pub text: Option<String>,

@@ -75,7 +75,10 @@ impl Exercise {
         if conditions.is_empty() {
             return None;
         }
-        let mut run = self.scenario(&judgment.actions).start();
+        let mut scenario = self.scenario(&judgment.actions);
+        // The judgment may have needed a cheaper form of the protocol to get this far.
+        scenario.setup.protocol = judgment.world.setup().protocol;
+        let mut run = scenario.start();
         if !self.run_setup(&mut run, WORK_MAX).await {
             return None;
         }

@@ -70,6 +70,17 @@ impl Goal {
         })
     }
 
+    /// The indexes of the properties that the goal depends on.
+    pub(super) fn properties(&self) -> impl Iterator<Item = usize> {
+        let terms = self.phases.iter().flat_map(|phase| &phase.terms);
+        terms.filter_map(|term| match &term.predicate {
+            Predicate::Holds(condition) | Predicate::Times(condition, _) => {
+                condition.violated_property()
+            }
+            Predicate::Reached(index) => Some(*index),
+        })
+    }
+
     /// Returns a property that the goal depends on but that was not checked, with the reason. In
     /// that case, it is unknown whether the goal was reached. Checks that were skipped after
     /// `reached_at` do not matter.
@@ -79,11 +90,7 @@ impl Goal {
         world: &World,
         reached_at: Option<Tick>,
     ) -> Option<(&'static str, Text)> {
-        self.phases.iter().flat_map(|phase| &phase.terms).find_map(|term| {
-            let index = match &term.predicate {
-                Predicate::Holds(it) | Predicate::Times(it, _) => it.violated_property()?,
-                Predicate::Reached(index) => *index,
-            };
+        self.properties().find_map(|index| {
             // The client history has a verdict only once it violates linearizability.
             let Some(verdict) = world.verdicts().get(index) else {
                 if world.is_checking_history() {

@@ -2,6 +2,7 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{Argument, Bugs, Language, PropertyKind, Text, Tick, phrase, text};
+use quorate_scenario::custom::with_named_fields;
 use quorate_scenario::limits::{NODES_MAX, TIME_MAX};
 use quorate_scenario::{ErrorDetail, Scenario, SecondRun, describe_action, link};
 use quorate_simulator::{
@@ -60,6 +61,8 @@ pub struct Judgment {
     pub timings: Vec<Timing>,
     /// The simulation state at the end of the replay.
     pub world: World,
+    /// A limit on what was checked, to be shown with the result.
+    pub caveat: Option<Text>,
     /// Each progress update, with its time.
     progress_updates: Vec<(Tick, Progress)>,
     /// The cost of the replay, in the same unit as [`WORK_MAX`].
@@ -242,6 +245,46 @@ impl Exercise {
         student_actions: &[ScheduledAction],
         until: Tick,
     ) -> Judgment {
+        let first = self.judge_once(student_actions, until).await;
+        // Whole nodes cost many times as much as the fields that a user's property names, and
+        // released exercises fit the budget only with the latter.
+        if matches!(first.rejection, Some(Rejection::TooLong | Rejection::TooManySeeds))
+            && let Some(protocol) = with_named_fields(self.setup.protocol)
+        {
+            let cheaper = Self {
+                setup: Setup { protocol, ..self.setup },
+                control: self.control.map(|control| Setup { protocol, ..control }),
+                ..self.clone()
+            };
+            let mut second = cheaper.judge_once(student_actions, until).await;
+            if self.control.is_some() || self.goal.properties().next().is_some() {
+                second.caveat = Some(text!(
+                    "To fit the grading budget, each property received only the fields that it \
+                     names."
+                ));
+            }
+            if self.agrees_with(&first, &second) {
+                return second;
+            }
+        }
+        first
+    }
+
+    /// True if the goal's properties had the same verdicts in both replays, as far as `first` got.
+    /// Otherwise, a property needs a field that it does not name, and `second` proves nothing.
+    fn agrees_with(&self, first: &Judgment, second: &Judgment) -> bool {
+        self.goal.properties().all(|index| {
+            let site = |judgment: &Judgment| judgment.world.verdicts().get(index)?.site;
+            match (site(first), site(second)) {
+                (Some(one), Some(other)) => one.timestamp == other.timestamp,
+                (Some(_), None) => false,
+                (None, Some(other)) => other.timestamp.tick >= first.world.now(),
+                (None, None) => true,
+            }
+        })
+    }
+
+    async fn judge_once(&self, student_actions: &[ScheduledAction], until: Tick) -> Judgment {
         let run = self.scenario(student_actions).start();
         let mut judgment = self.replay(run, until.min(self.deadline()), WORK_MAX).await;
         judgment.rejection = self.exceeded_limit(&judgment.actions).or(judgment.rejection);
@@ -387,6 +430,7 @@ impl Exercise {
             actions: self.student_actions(run.actions().split_at(run.applied()).0).to_vec(),
             timings,
             world: run.world().clone(),
+            caveat: None,
             progress_updates,
             work: work_done(&run, &monitor),
         }

@@ -46,7 +46,7 @@ pub struct LinkResult {
     pub exercise: String,
     /// The result.
     pub outcome: Outcome,
-    /// The reason for failure, or empty if the exercise was solved.
+    /// The reason for any failure, and any limit on what was checked. May be empty.
     pub reason: String,
     /// The number of actions that the student performed, if the submission was replayed.
     pub actions: Option<usize>,
