@@ -5,7 +5,7 @@
 //! licenses allow redistribution.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
@@ -78,18 +78,31 @@ fn license_texts(package: &Value) -> Result<Vec<String>> {
     let directory = Path::new(field(package, "manifest_path"))
         .parent()
         .ok_or_eyre("the manifest path has no parent directory")?;
+    let files = license_files(directory)?;
     let mut texts = Vec::new();
-    for entry in fs::read_dir(directory)? {
-        let path = entry?.path();
-        let name = path.file_name().unwrap_or_default().to_string_lossy().to_uppercase();
-        if path.is_file() && FILE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
-            texts.push(String::from_utf8_lossy(&fs::read(path)?).replace('\r', ""));
-        }
+    for file in &files {
+        texts.push(String::from_utf8_lossy(&fs::read(file)?).replace('\r', ""));
     }
-    if texts.is_empty() {
+    // A license in a subdirectory covers bundled code, and does not replace the package's own.
+    if !files.iter().any(|file| file.parent() == Some(directory)) {
         texts.push(mit_notice(package)?);
     }
     Ok(texts)
+}
+
+/// Finds the license files in a directory and all its subdirectories.
+fn license_files(directory: &Path) -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(directory)? {
+        let path = entry?.path();
+        let name = path.file_name().unwrap_or_default().to_string_lossy().to_uppercase();
+        if path.is_dir() {
+            files.extend(license_files(&path)?);
+        } else if FILE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
+            files.push(path);
+        }
+    }
+    Ok(files)
 }
 
 /// Returns the standard MIT license text for an MIT-licensed package that ships no license file.
@@ -136,6 +149,14 @@ mod tests {
         }
         assert!(notices.contains("The Inter Project Authors"));
         assert!(!notices.contains("\nwalrus v") && !notices.contains("\nbolero v"));
+        Ok(())
+    }
+
+    #[test]
+    fn notices_credit_a_bundled_library_and_its_wrapper() -> Result<()> {
+        let notices = notices("quorate-cli", "x86_64-unknown-linux-musl")?;
+        assert!(notices.contains("Microsoft Corporation, Daan Leijen"));
+        assert_eq!(notices.matches("\nlibmimalloc-sys v").count(), 2);
         Ok(())
     }
 
