@@ -368,7 +368,7 @@ fn course_file(name: &str) -> String {
     path.canonicalize().expect("the fixture should exist").to_string_lossy().into_owned()
 }
 
-fn add_course_files(page: &Page, names: &[&str]) {
+pub(crate) fn add_course_files(page: &Page, names: &[&str]) {
     let paths: Vec<String> = names.iter().map(|name| course_file(name)).collect();
     page.select(".gradebook-inputs input[multiple]").press(&paths.join("\n"));
 }

@@ -33,6 +33,8 @@ fn the_zip_plays_a_lesson_offline_under_a_sub_path() {
         .and_then(|mut zip| zip.extract(&directory))
         .expect("failed to extract the zip");
 
+    assert!(directory.join("quorate/images/simulator.png").is_file());
+
     let page =
         PageBuilder::new(LESSON).with_site(directory.join("quorate")).with_service_worker().open();
     page.wait_until_cached();
@@ -57,6 +59,8 @@ fn the_single_file_plays_a_lesson_and_tests_a_lab_from_a_folder() {
     page.navigate(&format!("file://{}{LESSON}", target("dist/quorate.html").display()));
     advance_lesson(&page);
     wait_for_font(&page);
+    page.evaluate("location.hash = '#/gallery/manual/exploring'");
+    assert!(page.select(".manual:not(:has(img))").text().contains("The simulator, with"));
     page.evaluate("location.hash = '#/experiment/bully'");
     page.select(".chart .curves");
     page.evaluate("location.hash = '#/editor/labs/broadcast/1'");
@@ -72,6 +76,12 @@ fn the_single_file_plays_a_lesson_and_tests_a_lab_from_a_folder() {
     page.evaluate("location = document.querySelector('footer [rel=license]').href");
     page.wait_until("the license notices", "return location.protocol === 'blob:'");
     assert_has_license_notices(&page.select("pre").text());
+}
+
+#[test]
+fn the_single_file_omits_the_images() {
+    let html = fs::read_to_string(target("dist/quorate.html")).expect("run `cargo xtask dist`");
+    assert!(!html.contains("simulator.png"));
 }
 
 #[test]

@@ -19,7 +19,8 @@ const COUNT_WORKERS: &str = "
 const IS_COMPLETED: &str = "return !!document.querySelector('[aria-current].is-completed')";
 const STOP_TESTS: &str = "[...document.querySelectorAll('.code-toolbar button')]
     .find((button) => button.textContent === 'Stop')?.click()";
-const ONE_CORE: &str = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });";
+pub(crate) const ONE_CORE: &str =
+    "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });";
 
 fn step(name: &str) -> Step {
     find_step(name).expect("the step should exist")
@@ -44,6 +45,14 @@ fn go_to(page: &Page, step: Step) {
 fn replay_failure(page: &Page) {
     page.find("button", "Show the failure").click();
     page.select(".lab-failure .is-violation > [aria-current]");
+}
+
+pub(crate) fn test_and_replay_first_failure(page: &Page) {
+    page.find("button", "Test").click();
+    page.select(".step-failure");
+    page.evaluate(STOP_TESTS);
+    page.find("button", "Test");
+    replay_failure(page);
 }
 
 /// Waits for the "Quick" or "Thorough" test to end. It may take any time while it makes progress.
@@ -94,11 +103,7 @@ fn failures_in_every_lab_can_be_replayed() {
     let page = PageBuilder::new("#/editor/labs").with_script(ONE_CORE).open();
     for step in LABS.iter().flat_map(|lab| sample(1, lab.steps())) {
         go_to(&page, step);
-        page.find("button", "Test").click();
-        page.select(".step-failure");
-        page.evaluate(STOP_TESTS);
-        page.find("button", "Test");
-        replay_failure(&page);
+        test_and_replay_first_failure(&page);
     }
 }
 
@@ -106,11 +111,7 @@ fn failures_in_every_lab_can_be_replayed() {
 fn failure_marks_the_entry_and_the_line_that_ran() {
     let page = PageBuilder::new("#/editor/labs/raft/5").with_script(ONE_CORE).open();
     paste(&page, &solution("raft/6").replace("if this.match_index[peer] >= index", "if true"));
-    page.find("button", "Test").click();
-    page.select(".step-failure");
-    page.evaluate(STOP_TESTS);
-    page.find("button", "Test");
-    replay_failure(&page);
+    test_and_replay_first_failure(&page);
     page.select(".evidence-logs .is-committed.is-violation");
     page.select(".evidence-logs .is-missing");
     page.wait_for_text("match_index on ");

@@ -80,6 +80,7 @@ mod limits;
 mod links;
 mod loading;
 mod manual_delivery;
+mod manual_images;
 mod next_click;
 mod offline;
 mod page;

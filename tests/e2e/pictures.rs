@@ -1,12 +1,16 @@
-//! Pictures for the README, for link previews and for manual review.
+//! Pictures for the README, the manual, link previews and visual review.
 
 use std::fs;
 
 use quorate_tests::repository;
 use serde_json::json;
 
+use crate::assignments::add_course_files;
+use crate::downloads::LESSON;
+use crate::editor::paste;
 use crate::figures::open_picture_tab;
-use crate::page::PageBuilder;
+use crate::guided_labs::{ONE_CORE, solution, test_and_replay_first_failure};
+use crate::page::{Page, PageBuilder};
 use crate::sharing::download;
 use crate::simulator::{FIVE_NODES, PANELS, run_fragment};
 
@@ -80,6 +84,99 @@ fn generator_readme_picture() {
     let screenshot = page.screenshot("readme");
     fs::copy(screenshot, repository().join(".github/picture.png"))
         .expect("failed to copy the screenshot");
+}
+
+/// The parts of the simulator, in the order of the list in `docs/exploring.md`. Each has a
+/// selector, and the position of its number in percent of its width and height.
+const SIMULATOR_PARTS: [(&str, u32, u32); 6] = [
+    (".topbar", 40, 50),
+    (".stage-tools", 68, 50),
+    (".stage", 6, 82),
+    (".narration", 82, 18),
+    (".transport", 64, 30),
+    (".side", 92, 3),
+];
+
+/// Numbers the parts. Unlike words, numbers also serve the translated pages.
+const NUMBER_PARTS: &str = "arguments[0].forEach(([selector, x, y], index) => {
+    const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
+    const badge = document.body.appendChild(document.createElement('div'));
+    badge.textContent = index + 1;
+    badge.style.cssText = `position: fixed; z-index: 99; translate: -50% -50%;
+        left: ${left + width * x / 100}px; top: ${top + height * y / 100}px;
+        width: 36px; font: 600 22px/36px var(--font); text-align: center; border-radius: 50%;
+        color: var(--on-mark); background: var(--mark); outline: 2px solid`;
+})";
+
+/// A course page with the iframe from `docs/embedding.md`.
+const COURSE_PAGE: &str = "<!doctype html><link rel=icon href=data:,>
+    <body style='width: 960px; margin: 40px auto; font: 20px/1.5 serif'>
+    <h1>Lecture 7: Network partitions</h1>
+    <p>A leader that is cut off does not know that it has been replaced. Step through this run,
+    and watch which side can commit a write.</p>
+    <iframe width=100% height=480 style='border: 1px solid silver'
+        src='/any/path/quorate/?embed=1#/lab?preset=raft/partition&stop=3'></iframe>";
+
+/// A window of the size that the manual reserves for each image.
+fn manual_window(target: &str) -> PageBuilder {
+    PageBuilder::new(target).size(1200, 750).reduced_motion()
+}
+
+fn save_for_manual(page: &Page, name: &str) {
+    page.select("html:not([data-loading]) body");
+    page.evaluate("document.activeElement.blur(); return document.fonts.ready.then(() => {})");
+    page.flush_layout();
+    fs::copy(page.screenshot(name), repository().join(format!("docs/images/{name}.png")))
+        .expect("failed to copy the screenshot");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_simulator() {
+    let page = manual_window(PARTITION).open();
+    page.select("html:not([data-loading]) .protocol-view svg");
+    page.wait_until_settled();
+    page.evaluate_with(NUMBER_PARTS, vec![json!(SIMULATOR_PARTS)]);
+    save_for_manual(&page, "simulator");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_presentation() {
+    let page = manual_window("?ui=slide#/lab?preset=basic-paxos/recovery&stop=3").open();
+    page.select(LESSON);
+    page.wait_until_settled();
+    save_for_manual(&page, "presentation");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_lab_failure() {
+    let page = manual_window("#/editor/labs/raft/2").with_script(ONE_CORE).open();
+    paste(&page, &solution("raft/2").replace("this.disk.voted_for", "this.voted_for"));
+    test_and_replay_first_failure(&page);
+    page.select(".ace_gutter-cell.is-failed");
+    save_for_manual(&page, "lab-failure");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_gradebook() {
+    let page = manual_window("#/assignment/grade").open();
+    add_course_files(&page, &["hw.toml", "roster.csv", "submissions.zip", "mistyped.txt"]);
+    page.find("heading", "Needs review: 2");
+    page.evaluate("scrollTo(0, document.documentElement.scrollHeight)");
+    save_for_manual(&page, "gradebook");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_embed() {
+    let page = manual_window("/course.html").with_page("/course.html", COURSE_PAGE).open();
+    page.enter_frame(0);
+    page.select(LESSON);
+    page.wait_until_settled();
+    save_for_manual(&page, "embed");
 }
 
 /// Saves screenshots of the main pages to `target/e2e/`, in each theme, language and size.

@@ -239,9 +239,12 @@ fn each_algorithm_card_prints_on_one_page() {
 }
 
 #[test]
-fn the_service_worker_does_not_precache_the_pages() {
+fn the_service_worker_does_not_precache_the_pages_or_the_images() {
     let worker = std::fs::read_to_string(dist_dir().join("service-worker.js"));
-    assert!(!worker.expect("the site has a service worker").contains("read/"));
+    let worker = worker.expect("the site has a service worker");
+    for name in ["read/", "images/", ".png"] {
+        assert!(!worker.contains(name), "{name}");
+    }
 }
 
 #[test]

@@ -10,6 +10,7 @@ use static_server::Fault;
 
 use crate::lessons::lesson;
 use crate::loading::delay_fetch;
+use crate::manual_images::assert_image_loads;
 use crate::page::{Page, PageBuilder, dist_dir};
 
 const STEP: &str = "#/lab?preset=raft/partition&stop=3";
@@ -130,6 +131,12 @@ fn a_text_opens_at_its_section_until_the_app_draws() {
         wait_until_removed(&page);
         page.select("#gallery-heading");
     }
+}
+
+#[test]
+fn a_text_shows_its_image() {
+    let page = open_text(PageBuilder::new("#/gallery/manual/exploring"));
+    assert_image_loads(&page, STILL);
 }
 
 #[test]

@@ -340,6 +340,9 @@
     for (const link of columns.querySelectorAll("a[href]")) {
       link.setAttribute("href", linkFromStill(new URL(link.getAttribute("href"), response.url)));
     }
+    for (const image of columns.querySelectorAll("img")) {
+      image.src = new URL(image.getAttribute("src"), response.url).href;
+    }
     // The app shows the questions as a list that opens.
     for (const entry of path === "faq" ? columns.querySelectorAll(".faq-entry") : []) {
       const details = Object.assign(document.createElement("details"), { className: entry.className });

@@ -8,6 +8,12 @@ use crate::html::{escape, rewrite_links};
 
 static PAGES: &[ManualPage] = include!(concat!(env!("OUT_DIR"), "/manual.rs"));
 
+/// The directory of the manual's images, both in `docs` and at the site's root.
+pub const IMAGE_DIRECTORY: &str = "images";
+/// All images have one size, so a page reserves their space and a linked section stays in place
+/// while they load. A browser test compares it with the files.
+const IMAGE_ATTRIBUTES: &str = r#"loading="lazy" width="1200" height="750""#;
+
 /// A page of the manual.
 #[derive(PartialEq)]
 pub struct ManualPage {
@@ -94,10 +100,12 @@ impl ManualPage {
 
     /// Renders the page without its title. `url` gives the URL of each link within the manual.
     /// Links to other files of the repository become plain text, because the site lacks them.
+    /// `images_url` leads to [`IMAGE_DIRECTORY`]. Without it, each image becomes its alt text.
     pub fn html(
         &self,
         language: Language,
         id_prefix: &str,
+        images_url: Option<&str>,
         url: impl Fn(ManualLink<'_>) -> String,
     ) -> String {
         let mut body = String::new();
@@ -125,9 +133,27 @@ impl ManualPage {
             let (name, language) = translation.unwrap_or((name, Language::English));
             (!name.ends_with("README")).then(|| url(ManualLink { name, language, fragment }))
         });
+        let body = rewrite_images(&body, images_url);
         // Code blocks scroll sideways, which must also be possible with the keyboard.
         add_links(&body).replace("<pre>", r#"<pre tabindex="0">"#)
     }
+}
+
+/// Points each Markdown image at `directory_url`, or replaces it with its alt text.
+fn rewrite_images(html: &str, directory_url: Option<&str>) -> String {
+    let mut parts = html.split("<img src=\"");
+    let mut result = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (attributes, rest) = part.split_once("\" />").unwrap_or_default();
+        let (path, alt) = attributes.split_once("\" alt=\"").unwrap_or_default();
+        let name = path.rsplit('/').next().unwrap_or(path);
+        result += &match directory_url {
+            Some(url) => format!(r#"<img {IMAGE_ATTRIBUTES} src="{url}/{name}" alt="{alt}">"#),
+            None => format!("<em>{alt}</em>"),
+        };
+        result += rest;
+    }
+    result
 }
 
 /// Resolves a path relative to the file that contains it. An empty path means that file.
@@ -195,7 +221,7 @@ mod tests {
     #[test]
     fn links_between_pages_resolve() {
         for (page, language) in PAGES.iter().flat_map(|page| Language::ALL.map(|it| (page, it))) {
-            page.html(language, "", |link| {
+            page.html(language, "", None, |link| {
                 let target = ManualPage::find(link.name).map(|it| it.language(link.language));
                 assert_eq!(target, Some(link.language), "{} links to {}", page.name, link.name);
                 String::new()
@@ -206,8 +232,22 @@ mod tests {
     #[test]
     fn a_moved_section_keeps_its_anchor() {
         let page = ManualPage::find("embedding").expect("the page should exist");
-        let html = page.html(Language::English, "page-", |_| String::new());
+        let html = page.html(Language::English, "page-", None, |_| String::new());
         assert!(html.contains(r#"<span id="page-routes">"#), "{html}");
+    }
+
+    #[test]
+    fn an_image_comes_from_the_site_or_becomes_its_alt_text() {
+        let page = ManualPage::find("exploring").expect("the page should exist");
+        for language in Language::ALL {
+            let html = page.html(language, "", Some("../site"), |_| String::new());
+            let (before, rest) = html.split_once("<img ").expect(&html);
+            let (_, rest) = rest.split_once(r#"src="../site/simulator.png" alt=""#).expect(rest);
+            let (alt, after) = rest.split_once("\">").expect(rest);
+            assert!(!alt.is_empty() && after.starts_with("</p>"), "{rest}");
+            let text = page.html(language, "", None, |_| String::new());
+            assert_eq!(text, format!("{before}<em>{alt}</em>{after}"));
+        }
     }
 
     #[test]

@@ -18,6 +18,11 @@ pub(crate) fn file(language: Language, path: &str) -> String {
     format!("{DIRECTORY}/{}/{path}.html", language.tag())
 }
 
+/// Returns the relative URL that leads from a file to the site's root.
+pub(crate) fn root(file: &str) -> String {
+    "../".repeat(file.matches('/').count())
+}
+
 /// Validates the site's public URL, and returns it with a trailing slash.
 pub(crate) fn public_url(url: &str) -> Result<String> {
     let url = url.trim_end_matches('/');

@@ -77,7 +77,7 @@ impl Site {
     }
 
     fn render(&self, page: &Page, templates: &Environment<'_>) -> Result<String> {
-        let root = "../".repeat(page.file().matches('/').count());
+        let root = links::root(&page.file());
         let versions = Language::ALL.into_iter().filter_map(|language| {
             let file = self.files.get(&links::file(language, &page.path))?;
             Some(context! { language => language.tag(), name => language.name(), file })

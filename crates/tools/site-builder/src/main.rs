@@ -25,6 +25,7 @@ use std::path::Path;
 use eyre::{Result, bail};
 use quorate_i18n::Language;
 use quorate_i18n::po::Translations;
+use quorate_reference_html::manual::IMAGE_DIRECTORY;
 
 use site::Site;
 
@@ -52,7 +53,10 @@ fn main() -> Result<()> {
             issue_form::add(&mut site, &std::env::var("NEW_ISSUE_URL").unwrap_or_default())?;
             let texts = texts::add(&mut site);
             let site = assemble::assemble(site, program, &languages, notices, &texts)?;
-            site.write(Path::new(out))
+            site.write(Path::new(out))?;
+            // The service worker and the single file both leave out subdirectories.
+            let images = Site::read(&Path::new(trunk_output).join(IMAGE_DIRECTORY))?;
+            images.write(&Path::new(out).join(IMAGE_DIRECTORY))
         }
         ["pack", directory, out] => {
             let [directory, out] = [directory, out].map(Path::new);

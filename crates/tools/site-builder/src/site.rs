@@ -16,7 +16,7 @@ pub(crate) const LICENSES: &str = "licenses.txt";
 pub(crate) struct Site(BTreeMap<String, Vec<u8>>);
 
 impl Site {
-    /// Reads the web app, without the directory of plain pages.
+    /// Reads a directory's files, without subdirectories such as the plain pages and the images.
     pub(crate) fn read(directory: &Path) -> Result<Self> {
         let mut site = Self::default();
         let entries = fs::read_dir(directory);

@@ -51,7 +51,7 @@ cargo xtask fuzz SECONDS [TARGET]
 cargo xtask fuzz --list        print the fuzz targets as JSON
 cargo xtask soak [SECONDS]     run every protocol in a browser for SECONDS of simulated time
                                (default: 3600)
-cargo xtask readme-picture     regenerate .github/families.png and .github/picture.png
+cargo xtask readme-picture     regenerate the screenshots in .github/ and docs/images/
 
 Each command installs its build tools into target/tools/, and system packages where apt needs no
 password. Outside CI, `test` skips the checks that need a missing package.";

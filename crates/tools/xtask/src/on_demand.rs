@@ -9,7 +9,7 @@ use crate::steps::step;
 
 const PREREQUISITES: &[Prerequisite] = &[BROWSER, CHINESE_FONT, NODE];
 
-/// Regenerates the README's animation and the screenshot for link previews.
+/// Regenerates the pictures for the README, the manual and link previews.
 pub(crate) fn readme_pictures(repository: &Repository) -> Result<(), Failure> {
     prerequisites::ensure(repository, PREREQUISITES)?;
     build(repository, Tools::WithTests)?;

@@ -8,6 +8,7 @@ use yew::{
     use_effect_with, use_mut_ref, use_node_ref,
 };
 
+use crate::platform::browser::manual_images_url;
 use crate::platform::needs::{Needs, use_needs};
 use crate::state::use_app;
 use crate::widgets::loading_text;
@@ -62,7 +63,9 @@ pub(super) fn Manual(props: &ManualProps) -> Html {
     if !is_ready {
         return loading_text(language);
     }
-    let text = page.html(language, ID_PREFIX, |link| format!("{}.md{}", link.name, link.fragment));
+    let text = page.html(language, ID_PREFIX, manual_images_url().as_deref(), |link| {
+        format!("{}.md{}", link.name, link.fragment)
+    });
     html! {
         <div class="manual" lang={language.tag()} ref={top} {onclick}>
             { Html::from_html_unchecked(AttrValue::from(text)) }

@@ -140,6 +140,11 @@ pub(crate) fn absolute_url(fragment: &str) -> String {
     format!("{scheme}//{host}{path}{fragment}")
 }
 
+/// The URL of the directory with the manual's images, if this build includes them.
+pub(crate) fn manual_images_url() -> Option<String> {
+    document().query_selector("meta[name=manual-images]").ok()??.get_attribute("content")
+}
+
 /// The URL of the license notices, if the document links to them.
 pub(crate) fn license_url() -> Option<String> {
     document().query_selector("link[rel=license]").ok()??.get_attribute("href")

@@ -3,7 +3,7 @@
 use minijinja::{Value, context};
 use quorate_core::{Language, phrase};
 use quorate_reference_html::html::paragraphs;
-use quorate_reference_html::manual::{self, ManualPage};
+use quorate_reference_html::manual::{self, IMAGE_DIRECTORY, ManualPage};
 
 use super::Page;
 use crate::links;
@@ -34,7 +34,9 @@ fn page(page: &ManualPage, language: Language) -> Page {
     let introduction = sections.iter().flat_map(|it| paragraphs(it.html)).next();
     let contents = sections.iter().filter(|it| it.level == 2);
     let contents = contents.map(|it| context! { id => it.id, title => it.title });
-    let html = page.html(language, "", |link| {
+    let root = links::root(&links::file(language, &path(page.name)));
+    let images_url = format!("{root}{IMAGE_DIRECTORY}");
+    let html = page.html(language, "", Some(&images_url), |link| {
         format!("/{}{}", links::file(link.language, &path(link.name)), link.fragment)
     });
     // Markdown makes the empty corner of a table a heading, which screen readers would announce.

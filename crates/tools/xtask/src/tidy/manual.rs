@@ -156,3 +156,35 @@ fn pages_for_students_and_teachers_are_translated() {
     let unpaired: Vec<_> = english.symmetric_difference(&chinese).collect();
     assert_eq!(unpaired, ENGLISH_ONLY, "these pages exist in only one language");
 }
+
+/// Returns the file names of a page's images, after checking that the site can show them.
+fn image_names(page: &str) -> Vec<String> {
+    let prose: String = load(page).1.split('`').step_by(2).collect();
+    assert!(!prose.contains("<img"), "{page}: the site shows only Markdown images");
+    let mut names = Vec::new();
+    for image in prose.split("![").skip(1) {
+        let (alt, rest) = image.split_once("](").expect(page);
+        let (path, _) = rest.split_once(')').expect(page);
+        assert!(!alt.trim().is_empty(), "{page}: {path} has no alt text");
+        let name = path.trim_start_matches("../").strip_prefix("images/");
+        names.push(name.unwrap_or_else(|| panic!("{page}: move {path} to docs/images")).to_owned());
+    }
+    names
+}
+
+#[test]
+fn images_are_described_shared_by_translations_and_small() {
+    let mut used = BTreeSet::new();
+    for page in page_names(ENGLISH) {
+        let names = image_names(&format!("docs/{page}"));
+        if !ENGLISH_ONLY.contains(&page.as_str()) {
+            assert_eq!(image_names(&format!("docs/{CHINESE}{page}")), names, "{page}");
+        }
+        used.extend(names.iter().map(|name| format!("docs/images/{name}")));
+    }
+    let files = tracked_files().into_iter().filter(|path| path.starts_with("docs/images/"));
+    assert_eq!(BTreeSet::from_iter(files), used);
+    let size = |path: &String| fs::metadata(repository().join(path)).expect(path).len();
+    let bytes: u64 = used.iter().map(size).sum();
+    assert!(bytes < 1_000_000, "the manual's images have {bytes} bytes");
+}

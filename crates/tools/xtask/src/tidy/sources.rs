@@ -172,9 +172,9 @@ fn words(line: &str) -> Vec<String> {
 
 // ---- colors
 
-/// The files that may contain color literals. The icon is listed because it cannot import the
-/// design tokens.
-const COLOR_FILES: &[&str] = &["web/styles/tokens.css", "web/static/icon.svg"];
+/// The files that may contain color literals. Standalone images cannot import the design tokens.
+const COLOR_FILES: &[&str] =
+    &["web/styles/tokens.css", "web/static/icon.svg", "docs/images/architecture.svg"];
 
 #[test]
 fn colors_use_design_tokens() {

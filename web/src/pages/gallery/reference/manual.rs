@@ -6,6 +6,7 @@ use yew::{Html, html};
 
 use super::markup;
 use crate::pages::gallery::HEADING_ID;
+use crate::platform::browser::manual_images_url;
 use crate::state::{GalleryPage, Route};
 
 const ID_PREFIX: &str = "manual-page-";
@@ -18,7 +19,7 @@ fn manual_link(name: &str, section: &str) -> String {
 
 pub(super) fn manual_page(name: &str, language: Language) -> Option<Html> {
     let page = ManualPage::find(name)?;
-    let text = page.html(language, ID_PREFIX, |link| {
+    let text = page.html(language, ID_PREFIX, manual_images_url().as_deref(), |link| {
         manual_link(link.name, link.fragment.trim_start_matches('#'))
     });
     Some(html! {
