@@ -2,8 +2,8 @@
 
 use quorate_core::manual_cluster::ManualCluster;
 use quorate_core::{
-    AnyMessage, Command, Finding, Key, NodeId, NodeSet, Operation, Protocol, RequestId, SortedMap,
-    TimerKind, entry,
+    AnyMessage, Command, Effect, Finding, Key, NodeId, NodeSet, Operation, Protocol, RequestId,
+    SortedMap, TimerKind, entry,
 };
 use quorate_protocol_harness::{NodeHarness, write};
 
@@ -416,20 +416,18 @@ fn node_in_commit() -> NodeHarness<Totem> {
     node
 }
 
-/// Returns processor B after the commit token's second rotation.
-fn node_in_recovery() -> NodeHarness<Totem> {
-    let mut node = node_in_commit();
+/// Returns the commit token to B for its second rotation.
+fn return_commit_token(node: &mut NodeHarness<Totem>) {
     let Some((A, Message::Commit(token))) = node.sent.pop() else {
         panic!("B should have forwarded the commit token to A")
     };
     node.deliver(A, Message::Commit(CommitToken { hop_count: 3, ..token }));
-    node
 }
 
 /// Delivers the token to B and returns the retransmission requests in the forwarded token.
 fn visit(node: &mut NodeHarness<Totem>, visit: u64, seq: u64, missing: &[u64]) -> Vec<u64> {
     let token = Token {
-        ring: RING_AB,
+        ring: RingId { number: node.disk().ring_number, ..RING_AB },
         token_seq: 2 * visit - 1,
         seq,
         aru: missing.first().map_or(seq, |first| first - 1),
@@ -450,7 +448,8 @@ fn visit(node: &mut NodeHarness<Totem>, visit: u64, seq: u64, missing: &[u64]) -
 
 /// Returns processor B after it has installed the ring. Installation takes four token visits.
 fn operational_node() -> NodeHarness<Totem> {
-    let mut node = node_in_recovery();
+    let mut node = node_in_commit();
+    return_commit_token(&mut node);
     for number in 1..=4 {
         visit(&mut node, number, 0, &[]);
     }
@@ -458,11 +457,57 @@ fn operational_node() -> NodeHarness<Totem> {
     node
 }
 
+/// Takes B to the recovery phase of its next ring with A, and returns that ring's ID. Processor A
+/// considers C failed, and has delivered the old ring's messages up to `aru`.
+fn start_next_recovery(node: &mut NodeHarness<Totem>, aru: u64) -> RingId {
+    let old_ring = node.state().ring.id;
+    let ring = RingId { number: old_ring.number + 4, ..old_ring };
+    let mut entries = SortedMap::new();
+    let obligation_set = NodeSet::default();
+    entries.insert(A, MemberEntry { old_ring, aru, high_delivered: aru, obligation_set });
+    let token = CommitToken { ring, members: node_set(&[A, B]), entries, hop_count: 1 };
+    node.deliver(A, join(&[A, B, C], &[C], old_ring.number)).deliver(A, Message::Commit(token));
+    return_commit_token(node);
+    ring
+}
+
 #[test]
 fn stale_join_does_not_abort_commit() {
     let mut node = node_in_commit();
     assert!(matches!(node.deliver(A, join(&[A, B], &[], 4)).state().phase, Phase::Commit { .. }));
     assert!(matches!(node.deliver(A, join(&[A, B], &[], 8)).state().phase, Phase::Gather { .. }));
+}
+
+#[test]
+fn newer_commit_token_must_have_the_agreed_members() {
+    for (members, receivers) in [(node_set(&[A, B]), vec![A]), (node_set(&[A, B, C]), vec![])] {
+        let ring = RingId { number: 12, ..RING_AB };
+        let token = CommitToken { ring, members, entries: SortedMap::new(), hop_count: 1 };
+        assert_eq!(node_in_commit().deliver(A, Message::Commit(token)).receivers(), receivers);
+    }
+}
+
+#[test]
+fn third_early_merge_waits_until_every_member_could_send() {
+    let announce = Message::Announce(RingId { number: 4, representative: C });
+    for trigger in [announce, join(&[C], &[], 4)] {
+        let starts_merge = |node: &mut NodeHarness<Totem>| {
+            node.deliver(C, trigger.clone()).state().phase != Phase::Operational
+        };
+        let mut node = operational_node();
+        for _ in 0..2 {
+            assert!(starts_merge(&mut node), "{trigger:?}");
+            start_next_recovery(&mut node, 0);
+            for number in 1..=4 {
+                visit(&mut node, number, 0, &[]);
+            }
+        }
+        for number in [5, 6] {
+            assert!(!starts_merge(&mut node), "{trigger:?} before visit {number}");
+            visit(&mut node, number, 0, &[]);
+        }
+        assert!(starts_merge(&mut node), "{trigger:?}");
+    }
 }
 
 #[test]
@@ -484,6 +529,45 @@ fn retransmissions_count_against_visit_limit() {
         node.deliver(A, Message::Regular(regular(RING_AB, number)));
     }
     assert_eq!(visit(&mut node, 5, 2, &[1, 2]), [2]);
+}
+
+#[test]
+fn recovered_messages_count_against_visit_limit() {
+    let mut node = operational_node();
+    for number in [1, 2] {
+        node.deliver(A, Message::Regular(regular(RING_AB, number)));
+    }
+    start_next_recovery(&mut node, 0);
+    visit(&mut node, 1, 0, &[]);
+    assert_eq!(node.state().visits.last().map(|visit| visit.sent), Some(1));
+}
+
+/// A has only message 1 and B has only message 2, so neither has delivered message 2.
+#[test]
+fn recovered_agreed_messages_precede_transitional_configuration() {
+    let mut node = operational_node();
+    node.deliver(A, Message::Regular(regular(RING_AB, 2)));
+    let ring = start_next_recovery(&mut node, 1);
+    node.deliver(A, Message::Recovered { ring, seq: 1, original: regular(RING_AB, 1) });
+    for (number, seq) in [(1, 1), (2, 2), (3, 2), (4, 2)] {
+        visit(&mut node, number, seq, &[]);
+    }
+    let slots = node.effects.iter().filter_map(|effect| match effect {
+        Effect::Deliver(delivery) => Some(delivery.slot),
+        _ => None,
+    });
+    // The transitional and regular configurations both have slot 0.
+    assert_eq!(slots.collect::<Vec<_>>(), [1, 2, 0, 0]);
+}
+
+/// The token counts a message that the processor lacks, so further visits would never end.
+#[test]
+fn single_member_treats_stuck_token_as_lost() {
+    let mut node = NodeHarness::<Totem>::boot(B, "n3");
+    assert_eq!(node.fire(Timer::Consensus).deadline(Timer::TokenLoss), None);
+    let token = node.state().idle_token.clone().expect("B should hold the token");
+    node.deliver(B, Message::Token(Token { token_seq: token.token_seq + 1, seq: 1, ..token }));
+    assert!(node.deadline(Timer::TokenLoss).is_some());
 }
 
 #[test]

@@ -312,10 +312,10 @@ fn no_single_cut_starves_a_processor() {
     }
 }
 
-/// B is left out, and its Announce reaches A just after A installs the ring, but before D and E do.
+/// Unless merges are postponed, each ring in this run ends before all of its members have sent.
 #[test]
 fn excluded_processor_does_not_interrupt_every_installation() {
-    assert_no_processor_starves("", 5, "block B-C");
+    assert_no_processor_starves("x51 delay=10", 5, "block D-E");
 }
 
 /// A receives matching Joins from all five processors, but its commit token never reaches B.
