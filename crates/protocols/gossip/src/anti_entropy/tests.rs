@@ -48,6 +48,25 @@ fn last_peel_back_batch_covers_all_older_items() {
 }
 
 #[test]
+fn peel_back_batches_double_in_size() {
+    let mut site = NodeHarness::<AntiEntropy>::boot(A, "Pexchange-peelback Ptiming-events");
+    for number in 1..=15 {
+        let key = Key::new(&format!("k{number}")).expect("the key should be valid");
+        let timestamp = Timestamp { time: Tick::from(number), site: B };
+        let item = Item { key, timestamp, content: Content::Value(1), id: write(number).id };
+        site.deliver(B, Message::Rumor(item));
+    }
+    site.deliver(C, Message::Checksum(0, Unhashed(Mode::PushPull)));
+    for size in [1, 2, 4, 8] {
+        let Some((C, Message::Recent { since, items, .. })) = site.sent.pop() else {
+            panic!("A should have sent a batch of {size}")
+        };
+        assert_eq!(items.len(), size);
+        site.deliver(C, checksum_mismatch_reply(0, since));
+    }
+}
+
+#[test]
 fn only_current_exchange_continues_with_older_items() {
     let mut site = site("Pexchange-recent");
     site.clock = 9;
@@ -70,4 +89,17 @@ fn mail_table_is_hidden_when_empty() {
     let mut site = site("Pway-mail");
     let table_count = site.view().tables.len();
     assert_eq!(site.request(write(2)).view().tables.len(), table_count + 1);
+}
+
+#[test]
+fn full_mail_queue_drops_only_its_own_oldest_message() {
+    let mut site = NodeHarness::<AntiEntropy>::boot(A, "n3 Pway-mail Pqueue-2");
+    site.request(write(1)).request(write(2));
+    // B acknowledges the second update, so B has the oldest message, but only C's queue is full.
+    let Some((_, Message::Mail(second))) = site.sent.pop() else {
+        panic!("A should have mailed the update")
+    };
+    site.deliver(B, Message::Ack(second.timestamp)).request(write(3));
+    let dropped = site.disk().outbox.dropped.iter().map(|mail| (mail.to, mail.item.id));
+    assert_eq!(dropped.collect::<Vec<_>>(), [(C, write(1).id)]);
 }

@@ -94,6 +94,15 @@ fn failed_probe_degrades_health_without_matching_nack() {
 }
 
 #[test]
+fn health_degrades_only_with_lifeguard() {
+    for (lifeguard, health) in [(0, 0), (1, 1)] {
+        let mut member = member(&format!("Phelpers-0 Plifeguard-{lifeguard}"));
+        member.fire(Timer::Period).fire(Timer::AckTimeout).fire(Timer::Period);
+        assert_eq!(member.state().health_multiplier, health);
+    }
+}
+
+#[test]
 fn fixed_ticker_extends_only_unanswered_probes() {
     for is_answered in [false, true] {
         let mut member = member("Phelpers-0 Pticker-1");

@@ -122,6 +122,20 @@ fn expired_certificate_is_ignored() {
     assert_eq!(rule_fire_count(ANTI_ENTROPY, script, "LEARNS"), 1, "only B should store the value");
 }
 
+/// Node C reconnects with the deleted value after the other sites have discarded the certificate.
+/// The active period exceeds the convergence deadline, because liveness is not checked otherwise.
+#[test]
+fn resurrection_after_certificate_expires_is_not_a_violation() {
+    let script = "anti-entropy n3 c1 x1 w0 Pactive-8000 Pretention-0
+        0 X A S5
+        1200 cut C-AB
+        1400 X A D
+        12000 heal
+        40000 end";
+    play_checked(&ANTI_ENTROPY.scenario(script));
+    assert_eq!(rule_fire_count(ANTI_ENTROPY, script, "LEARNS"), 4, "the value should spread twice");
+}
+
 /// Node E restarts with the deleted value, and one of the two retention sites reactivates the death
 /// certificate. The reactivation spreads to the other retention site, so at both sites the
 /// certificate becomes dormant a second time.

@@ -495,6 +495,21 @@ fn former_coordinator_starts_no_round() {
 }
 
 #[test]
+fn coordinator_abandons_its_round_once_a_value_is_learned() {
+    for has_learned in [false, true] {
+        let mut node = NodeHarness::<FastPaxos>::boot(A, "n5");
+        if has_learned {
+            node.deliver(E, Message::Chosen { chosen: vote(classic(3), 1) });
+        }
+        let starts_phase_2 = [B, C, D].into_iter().any(|from| {
+            node.deliver(from, Message::Promise { round: fast(1), last_vote: None });
+            !node.sent.is_empty()
+        });
+        assert_eq!(starts_phase_2, !has_learned);
+    }
+}
+
+#[test]
 fn duplicate_prepare_is_answered_without_new_promise() {
     let mut node = NodeHarness::<FastPaxos>::boot(E, "n5");
     for is_new in [true, false] {

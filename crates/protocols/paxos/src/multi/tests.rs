@@ -590,6 +590,15 @@ fn commands_are_batched_while_proposal_is_in_flight() {
 }
 
 #[test]
+fn partial_batch_waits_until_a_slot_is_chosen() {
+    let mut server = NodeHarness::boot(A, "n5 Pbatch-4");
+    let ballot = elect(&mut server);
+    server.request(write(1)).request(write(2));
+    assert!(!server.deliver(B, accepted(ballot)).fired("PROPOSES"));
+    assert!(server.deliver(C, accepted(ballot)).fired("PROPOSES"));
+}
+
+#[test]
 fn removed_server_forgets_leader_after_timeout() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
     servers.start_scout(A);

@@ -190,6 +190,19 @@ fn leader_returns_stored_result_for_retry() {
 }
 
 #[test]
+fn pending_request_is_not_appended_again_after_an_earlier_one_commits() {
+    let mut servers = TestCluster::new(3);
+    assert!(servers.campaign(A));
+    servers.request(A, 1, add(1));
+    servers.request(A, 2, add(2));
+    while servers.commit_index(A) < 2 {
+        assert!(servers.cluster.deliver());
+    }
+    servers.request(A, 2, add(2));
+    assert_eq!((servers.commit_index(A), servers.disk(A).last_index()), (2, 3));
+}
+
+#[test]
 fn retried_request_is_applied_twice_without_sessions() {
     let servers = retry_on_new_leader(Bugs::default().with(bugs::NO_SESSIONS, true));
     assert_eq!(servers.violations(), ["SessionOnce"]);
@@ -228,4 +241,13 @@ fn monitor_reports_a_commit_that_no_leader_made() {
         AppendRequest { term: 1, prev_log_index: 1, prev_log_term: 1, entries, leader_commit: 1 };
     servers.deliver(A, B, Message::AppendEntries(request));
     assert_eq!(servers.violations(), ["StateMachineSafety"]);
+}
+
+/// A write from an earlier term may have stored a different entry at that index.
+#[test]
+fn leader_counts_only_its_disk_writes_from_the_current_term() {
+    let mut servers = TestCluster::with_logs(&["1"; 3]);
+    assert!(servers.campaign(A));
+    servers.deliver(A, A, Message::Persisted { term: 1, index: 3 });
+    assert_eq!(servers.server(A).role.leadership().progress[A.index()].match_index, 2);
 }

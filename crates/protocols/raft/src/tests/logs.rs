@@ -152,6 +152,20 @@ fn fast_backtracking_skips_conflicting_terms() {
     }
 }
 
+/// B's conflicting term starts at index 2, but the leader shares that term's entries up to index 3.
+#[test]
+fn term_backtracking_stops_at_leaders_last_entry_of_conflicting_term() {
+    let mut servers = TestCluster::with_logs(&["1-2-2-4-4_t4", "1-2-2-2-2_t4", "_t4"]);
+    servers.set("backoff", Backoff::Term as u32);
+    servers.time_out(A);
+    servers.settle_among(&[A, C]);
+    let hint = BacktrackingHint { index: 2, term: 2 };
+    servers.deliver(B, A, Message::AppendRejected { term: 5, rejected_index: 5, hint });
+    let probes = servers.in_flight(A, B);
+    let [Message::AppendEntries(probe)] = &probes[..] else { panic!("{probes:?}") };
+    assert_eq!(probe.prev_log_index, 3);
+}
+
 /// The probe at (index 7, term 4) is rejected, and the probe at (index 6, term 3) succeeds.
 #[test]
 fn naive_backtracking_retries_previous_entry() {

@@ -50,6 +50,16 @@ fn pre_vote_is_idempotent() {
     assert_eq!((servers.disk(B).clone(), servers.server(B).clone()), before);
 }
 
+#[test]
+fn pre_vote_for_an_earlier_term_does_not_count() {
+    let mut servers = with_pre_vote(&["1_t2"; 3]);
+    servers.time_out(A);
+    servers.deliver(B, A, Message::PreVoteResponse(VoteReply::new(2, true)));
+    assert_eq!(servers.term(A), 2);
+    servers.deliver(B, A, Message::PreVoteResponse(VoteReply::new(3, true)));
+    assert_eq!(servers.term(A), 3);
+}
+
 /// A voter in an older term can grant a pre-vote, and a candidate in an older term learns the newer
 /// term.
 #[test]

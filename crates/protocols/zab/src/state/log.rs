@@ -160,4 +160,14 @@ mod tests {
         assert_eq!(last_slots, [2, 2, 3, 4, 4]);
         assert_eq!(before.torn(&after, 1), before, "truncation should be atomic");
     }
+
+    #[test]
+    fn stale_tail_reappears_after_truncation_but_not_after_snapshot() {
+        let before = initial_disk("1-1-1").expect("disk notation should parse");
+        let mut after = before.clone();
+        after.log.truncate(Zxid::new(1, 2));
+        assert_eq!(after.with_tail_of(&before), before);
+        after.log.compact(2, &StateMachine::default());
+        assert_eq!(after.with_tail_of(&before), after);
+    }
 }

@@ -78,6 +78,13 @@ fn weighted_and_hierarchical_quorums() {
 }
 
 #[test]
+fn group_without_weight_is_not_counted() {
+    let zero_weight_group = quorums(5, &[("groups", 2), ("weights", 11_100)]);
+    let count = zero_weight_group.count(set(&[1, 2]));
+    assert_eq!((count.present, count.needed, count.total), (1, 1, 1));
+}
+
+#[test]
 fn hierarchical_quorums_intersect() {
     let three_groups = quorums(9, &[("groups", 3)]);
     let sets = (0..1_u16 << 9)

@@ -184,6 +184,16 @@ fn sync_waits_for_quorum_of_later_ping_replies() {
 }
 
 #[test]
+fn disconnect_cancels_only_that_learners_syncs() {
+    let mut leader = leader("Preads-sync");
+    leader.deliver(A, FOLLOWER_INFO).deliver(A, ack_epoch(Zxid::ZERO)).deliver(A, ack(0));
+    leader.deliver(A, Message::Sync { request: write(4).id });
+    leader.deliver(B, Message::Sync { request: write(5).id });
+    leader.input(Input::Disconnected(A)).deliver(B, Message::Ping { round: 2 });
+    assert_eq!(leader.sent, [(B, Message::SyncReply { request: write(5).id })]);
+}
+
+#[test]
 fn sync_is_ignored_before_broadcast_phase() {
     let mut server = prospective_leader("");
     server.deliver(B, Message::Sync { request: write(1).id });
