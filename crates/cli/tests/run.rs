@@ -163,10 +163,11 @@ fn an_anomaly_is_reported_as_occurred_with_a_replay() {
     assert_eq!(&report(&[link]).0["occurred"]["LostWrite"], occurred);
     let before = report(&[link, "--until", &format!("{time}u")]).0;
     assert_eq!(before["verdicts"]["LostWrite"], "unreached");
-    let printed = text(&quorate(&["run", LOST_WRITE]));
-    let mut lines = printed.lines().skip_while(|line| !line.contains(" LostWrite "));
+    assert!(!text(&quorate(&["run", LOST_WRITE])).contains(link));
+    let printed = text(&quorate(&["run", LOST_WRITE, "--verbose"]));
+    let mut lines = printed.lines().skip_while(|line| !line.contains("occurred    LostWrite "));
     let line = lines.next().expect("a verdict");
-    assert!(line.starts_with("  occurred ") && line.contains(" ms:"), "{line}");
+    assert!(line.contains(" ms:"), "{line}");
     assert!(lines.next().is_some_and(|line| line.ends_with(link)), "{printed}");
 }
 

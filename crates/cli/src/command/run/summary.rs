@@ -181,7 +181,12 @@ fn print_anomalies(run: &CompletedRun, globals: &GlobalOptions, out: &mut Out) {
                 &name,
                 cause.as_deref().or(statement).unwrap_or_default(),
             ));
-            occurrence.link.iter().for_each(|link| print_replay(link, false, globals, out));
+            // This link ends at the occurrence, and is easily mistaken for that of the whole run.
+            if let Some(link) = &occurrence.link
+                && globals.verbose
+            {
+                print_replay(link, false, globals, out);
+            }
         }
     }
     for IneffectiveAction { time, action, why } in &report.without_effect {
