@@ -185,6 +185,7 @@ mod smoke {
 
         page.find("button", "Partition the network").click();
         page.wait_for("two leaders", |state| leader_count(state) == 2);
+        page.find("button", "Heal, then crash leader");
         page.find("button", "Heal the network").click();
         page.wait_for("one leader", |state| leader_count(state) == 1);
         page.find("button", "Send a write").click();

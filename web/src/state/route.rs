@@ -196,10 +196,11 @@ impl Route {
 
 impl Source {
     /// The demo run on the home page. It opens at the event in which the leader appends the third
-    /// write, so that this sentence leads instead of the outcome.
+    /// write, so that this sentence leads instead of the outcome. Slow messages keep the picture
+    /// in motion, and need a wider range of election timeouts than the default.
     pub(crate) fn demo() -> Self {
-        const RUN: &str = "n5.c1.x1.d20-50.w0.f1.Pheartbeat-100~10.fire.A.election\
-                           ~150.X.L.S1~400.X.L.S4~600.X.L.S7~635726u_1.end";
+        const RUN: &str = "n5.c1.x1.d20-50.w0.f1.Pelectionmin-200.Pelectionmax-700.Pheartbeat-100\
+                           ~10.fire.A.election~150.X.L.S1~400.X.L.S4~600.X.L.S7~635726u_1.end";
         Self::Link(format!("1.{}.{RUN}", quorate_catalog::DEFAULT_LESSON.0))
     }
 

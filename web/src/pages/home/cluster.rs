@@ -1,10 +1,33 @@
 //! The state of the cluster on the home page, and the actions that its three buttons trigger.
 
 use quorate_core::{Key, NodeId, Operation, Status};
-use quorate_player::Session;
+use quorate_player::{Command, Session};
 use quorate_simulator::{Action, Group, World};
 
+use crate::session::SessionHandle;
 use crate::simulator::actions::next_value;
+
+/// One of the demo's buttons.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Button {
+    Crash,
+    Partition,
+    Write,
+}
+
+impl Button {
+    /// Applies the button's actions, and resumes playback to show their effect. They are chosen
+    /// now, because the run may have advanced since the last render.
+    pub(super) fn press(self, session: &SessionHandle) {
+        let actions = session.read(|session| match self {
+            Self::Crash => Cluster::from_session(session).crash_or_restart(),
+            Self::Partition => vec![Cluster::from_session(session).partition_or_heal()],
+            Self::Write => vec![Cluster::write(session)],
+        });
+        session.send(Command::Act(actions));
+        session.send(Command::Play);
+    }
+}
 
 /// A node, and whether it is running.
 pub(super) struct Node {
@@ -31,27 +54,38 @@ impl<'a> Cluster<'a> {
         self.nodes.iter().find(|node| !node.is_up).map(|node| node.id)
     }
 
-    /// Returns an action that restarts the crashed node or, if no node is down, crashes the leader.
-    /// Returns `None` during an election.
-    pub(super) fn crash_or_restart(&self) -> Option<Action> {
-        match self.crashed_node() {
-            Some(node) => Some(Action::Start(Group::one(node))),
-            None => Some(Action::Crash(Group::one(self.world.leader()?))),
+    /// True if a partition would leave no majority connected once the leader has crashed.
+    pub(super) fn must_heal_before_crash(&self) -> bool {
+        let leader = self.world.leader();
+        self.world.running_sides().iter().all(|side| {
+            let survivors = side.iter().filter(|node| Some(**node) != leader);
+            survivors.count() <= self.nodes.len() / 2
+        })
+    }
+
+    /// Returns the actions that restart the crashed node or, if no node is down, crash the leader.
+    /// There are none during an election.
+    pub(super) fn crash_or_restart(&self) -> Vec<Action> {
+        if let Some(node) = self.crashed_node() {
+            return vec![Action::Start(Group::one(node))];
         }
+        let Some(leader) = self.world.leader() else { return Vec::new() };
+        let crash = Action::Crash(Group::one(leader));
+        if self.must_heal_before_crash() { vec![Action::HealAll, crash] } else { vec![crash] }
     }
 
     /// Returns an action that heals the partition. If there is no partition, the action separates
-    /// the leader and one neighbor from the majority.
-    pub(super) fn partition_or_heal(&self) -> Action {
+    /// the leader and one other node from the majority.
+    fn partition_or_heal(&self) -> Action {
         if self.world.has_cuts() {
             return Action::HealAll;
         }
-        let first = self.world.leader().or(self.crashed_node());
-        let (first, count) = (first.map_or(0, NodeId::index), self.nodes.len());
-        // If a neighbor has crashed, put it in the minority, so that the majority side can still
-        // elect a leader.
-        let previous = (first + count - 1) % count;
-        let second = if self.nodes[previous].is_up { (first + 1) % count } else { previous };
+        let first = self.world.leader().or(self.crashed_node()).map_or(0, NodeId::index);
+        // A crashed node goes in the minority, so that the majority can still elect a leader.
+        let second = match self.crashed_node() {
+            Some(crashed) if crashed.index() != first => crashed.index(),
+            _ => (first + 1) % self.nodes.len(),
+        };
         let ids = self.nodes.iter().map(|node| node.id);
         let (left, right): (Vec<_>, Vec<_>) =
             ids.partition(|id| [first, second].contains(&id.index()));
@@ -59,7 +93,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns a client request that writes the next value, cycling from 1 to 9.
-    pub(super) fn write(session: &Session) -> Action {
+    fn write(session: &Session) -> Action {
         let operation = Operation::Set { key: Key::X, value: next_value(session) };
         Action::Request { client: NodeId::client(0), to: None, operation }
     }

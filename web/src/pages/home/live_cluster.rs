@@ -4,13 +4,12 @@
 
 use quorate_core::{Text, phrase, text, tr};
 use quorate_player::{Command, Player, Session};
-use quorate_simulator::Action;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, classes, component, html, use_effect_with,
     use_node_ref,
 };
 
-use super::cluster::Cluster;
+use super::cluster::{Button, Cluster};
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser::{has_pointer_focus, use_element_size};
 use crate::shortcuts::{Shortcut, SimulatorKey};
@@ -126,18 +125,22 @@ fn status_bar(sim: &SimulatorContext, open: Callback<MouseEvent>) -> Html {
 /// Renders the three buttons. While a fault is active, the button that injected it clears it
 /// instead.
 fn buttons(sim: &SimulatorContext, cluster: &Cluster<'_>) -> Html {
-    let button = |class: &'static str, button_icon, label: Text, is_enabled: bool, action| {
+    let button = |class: &'static str, button_icon, label: Text, is_enabled: bool, kind: Button| {
+        let session = sim.session.clone();
         html! {
             // Unlike `disabled`, `aria-disabled` keeps the focus on the button during an election.
             <button type="button" class={classes!("button", "live-action", class)}
                 aria-disabled={(!is_enabled).then_some("true")}
-                onclick={action_handler(sim, action)}>
+                onclick={move |_| kind.press(&session)}>
                 { icon(button_icon) }{ label.render(sim.language()) }
             </button>
         }
     };
+    let can_crash = !cluster.crash_or_restart().is_empty();
     let (crash_icon, crash_label) = match cluster.crashed_node() {
         Some(node) => (Icon::Redo, text!("Restart node {node}")),
+        None if !can_crash => (Icon::Fault, text!("No leader to crash")),
+        None if cluster.must_heal_before_crash() => (Icon::Fault, text!("Heal, then crash leader")),
         None => (Icon::Fault, text!("Crash the leader")),
     };
     let (network_icon, network_label) = if cluster.world.has_cuts() {
@@ -145,29 +148,11 @@ fn buttons(sim: &SimulatorContext, cluster: &Cluster<'_>) -> Html {
     } else {
         (Icon::Partition, text!("Partition the network"))
     };
-    let crash: ChooseAction = |session| Cluster::from_session(session).crash_or_restart();
-    let partition: ChooseAction =
-        |session| Some(Cluster::from_session(session).partition_or_heal());
-    let write: ChooseAction = |session| Some(Cluster::write(session));
-    let can_crash = cluster.crash_or_restart().is_some();
     html! {
         <div class="live-actions">
-            { button("is-crash", crash_icon, crash_label, can_crash, crash) }
-            { button("is-partition", network_icon, network_label, true, partition) }
-            { button("is-write", Icon::Request, text!("Send a write"), true, write) }
+            { button("is-crash", crash_icon, crash_label, can_crash, Button::Crash) }
+            { button("is-partition", network_icon, network_label, true, Button::Partition) }
+            { button("is-write", Icon::Request, text!("Send a write"), true, Button::Write) }
         </div>
     }
-}
-
-/// Chooses a button's action. It is called at the time of the click, because the run may have
-/// advanced since the last render.
-type ChooseAction = fn(&Session) -> Option<Action>;
-
-/// Returns a click handler that applies an action and resumes playback to show its effect.
-fn action_handler(sim: &SimulatorContext, choose: ChooseAction) -> Callback<MouseEvent> {
-    let session = sim.session.clone();
-    Callback::from(move |_| {
-        session.send(Command::Act(Vec::from_iter(session.read(choose))));
-        session.send(Command::Play);
-    })
 }

@@ -1,5 +1,7 @@
 //! The home page: the static markup from `content/home.html`, and a live cluster.
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod button_tests;
 mod cluster;
 mod live_cluster;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -29,7 +29,11 @@ pub(crate) fn Sentences() -> Html {
     let lines = sim.session.read(|session| session.narration(sim.is_playing()));
     let (list, outcome) = (use_node_ref(), sim.player(|it| it.outcome(sim.session.side())));
     let warning = sim.player(|it| it.warning(sim.session.side()));
-    let next = outcome.as_ref().and_then(|it| it.next.clone());
+    // The home page has its own buttons for every repair.
+    let next = match &outcome {
+        Some(outcome) if !sim.app.shows_home() => outcome.next.clone(),
+        _ => None,
+    };
     let placeholder = if sim.takes_proposals() {
         phrase!("No value has been proposed yet.")
     } else if sim.is_playing() || sim.session.now().clock > 0 {
