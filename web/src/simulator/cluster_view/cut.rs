@@ -5,33 +5,31 @@ use quorate_core::NodeId;
 use quorate_diagram::Point;
 use quorate_simulator::{Action, Group};
 
-/// Returns the actions that cut every network link crossed by `line`. A line through the whole
-/// cluster yields a single partition action. A shorter line yields one action per link.
-pub(super) fn links_crossed(nodes: &[(NodeId, Point)], line: [Point; 2]) -> Vec<Action> {
+/// A line counts as longer by this fraction at each end, because people tend to stop short.
+const LINE_EXTENSION: f64 = 0.25;
+
+/// Returns the action that partitions all nodes by their side of `line`. A stroke across a single
+/// link cuts only that link, and a line that crosses no link yields `None`.
+pub(super) fn cut_along(nodes: &[(NodeId, Point)], [from, to]: [Point; 2]) -> Option<Action> {
+    let line = [from.lerp(to, -LINE_EXTENSION), to.lerp(from, -LINE_EXTENSION)];
+    // The first node's side comes first, whichever way the line was drawn.
+    let first_side = side(line, nodes.first()?.1) > 0.0;
+    let (left, right): (Vec<_>, Vec<_>) =
+        nodes.iter().copied().partition(|(_, at)| (side(line, *at) > 0.0) == first_side);
     let mut crossed = Vec::new();
-    for (index, one) in nodes.iter().enumerate() {
-        for other in nodes.iter().skip(index + 1) {
-            if crosses([one.1, other.1], line) {
-                let is_left = side(line, one.1) > 0.0;
-                crossed.push(if is_left { (one.0, other.0) } else { (other.0, one.0) });
+    for &(one, one_at) in &left {
+        for &(other, other_at) in &right {
+            if crosses([one_at, other_at], line) {
+                crossed.push([one, other]);
             }
         }
     }
-    if crossed.is_empty() {
-        return Vec::new();
-    }
-    let left = Group::new(crossed.iter().map(|(left, _)| *left));
-    let right = Group::new(crossed.iter().map(|(_, right)| *right));
-    let is_partition = left.iter().count() * right.iter().count() == crossed.len();
-    if is_partition {
-        return vec![Action::Cut { left, right, one_way: false }];
-    }
-    let cut = |(left, right)| Action::Cut {
-        left: Group::one(left),
-        right: Group::one(right),
-        one_way: false,
+    let [left, right] = match crossed[..] {
+        [] => return None,
+        [link] => link.map(Group::one),
+        _ => [left, right].map(|nodes| Group::new(nodes.into_iter().map(|(node, _)| node))),
     };
-    crossed.into_iter().map(cut).collect()
+    Some(Action::Cut { left, right, one_way: false })
 }
 
 /// Returns the action that partitions `side` from the other nodes, or `None` if either side is
@@ -75,29 +73,35 @@ mod tests {
         Some((one, other))
     }
 
-    #[test]
-    fn line_through_cluster_creates_one_partition() {
-        let line = [Point::new(5.0, -5.0), Point::new(5.0, 15.0)];
-        let cuts = links_crossed(&square(), line);
-        let found: Vec<_> = cuts.iter().filter_map(groups).collect();
-        assert_eq!(found, [("AD".to_owned(), "BC".to_owned())]);
+    /// Draws a vertical line in both directions.
+    fn cut(nodes: &[(NodeId, Point)], x: f64, span: [f64; 2]) -> Option<String> {
+        let [from, to] = span.map(|y| Point::new(x, y));
+        let action = cut_along(nodes, [from, to]);
+        assert_eq!(action, cut_along(nodes, [to, from]));
+        groups(&action?).map(|(one, other)| format!("{one}-{other}"))
     }
 
     #[test]
-    fn short_line_cuts_only_crossed_links() {
-        let line = [Point::new(5.0, -1.0), Point::new(5.0, 1.0)];
-        let found: Vec<_> = links_crossed(&square(), line).iter().filter_map(groups).collect();
-        assert_eq!(found, [("A".to_owned(), "B".to_owned())]);
-        let outside_line = [Point::new(20.0, 20.0), Point::new(30.0, 30.0)];
-        assert!(links_crossed(&square(), outside_line).is_empty());
+    fn line_across_several_links_partitions_all_nodes() {
+        for end in [15.0, 9.0, 6.5, 4.2] {
+            assert_eq!(cut(&square(), 6.0, [-1.0, end]).as_deref(), Some("AD-BC"), "{end}");
+        }
     }
 
     #[test]
-    fn line_ending_inside_cluster_cuts_individual_links() {
-        let line = [Point::new(6.0, -1.0), Point::new(6.0, 9.0)];
-        let cuts = links_crossed(&square(), line);
-        let found: Vec<_> = cuts.iter().filter_map(groups).map(|(a, b)| a + b.as_str()).collect();
-        assert_eq!(found, ["AB", "AC", "BD"]);
+    fn line_that_stops_just_before_its_second_link_partitions() {
+        assert_eq!(cut(&square()[..3], 6.0, [-1.0, 5.0]).as_deref(), Some("A-BC"));
+    }
+
+    #[test]
+    fn stroke_across_one_link_cuts_only_that_link() {
+        assert_eq!(cut(&square(), 5.0, [-1.0, 1.0]).as_deref(), Some("A-B"));
+    }
+
+    #[test]
+    fn line_outside_the_cluster_cuts_nothing() {
+        assert_eq!(cut(&square(), 5.0, [20.0, 30.0]), None);
+        assert_eq!(cut(&square(), 20.0, [-5.0, 15.0]), None);
     }
 
     #[test]

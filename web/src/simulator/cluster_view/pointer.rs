@@ -2,12 +2,11 @@
 
 use quorate_core::NodeId;
 use quorate_diagram::Point;
-use quorate_player::Command;
 use quorate_simulator::MessageId;
 use web_sys::Element;
 use yew::{Callback, MouseEvent, NodeRef, PointerEvent, TargetCast, UseStateHandle};
 
-use super::cut::links_crossed;
+use super::cut::cut_along;
 use super::swap::menu_anchor;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Tool};
@@ -100,7 +99,7 @@ impl ClusterViewInput {
         })
     }
 
-    /// Ends the drag and cuts the network links that the line crosses.
+    /// Ends the drag and cuts along the line. After a miss, the tool and its help text stay.
     pub(super) fn onpointerup(&self) -> Callback<PointerEvent> {
         let (sim, host, drag_start) =
             (self.sim.clone(), self.host.clone(), self.drag_start.clone());
@@ -109,9 +108,11 @@ impl ClusterViewInput {
             drag_start.set(None);
             let to = svg_position(&sim, &host, &event);
             sim.renderer.draw_cut_line(None);
-            let cuts = sim.renderer.with_svg(|svg| links_crossed(&svg.nodes(), [from, to]));
-            if from.distance(to) >= CUT_LENGTH_MIN {
-                sim.session.send(Command::Act(Vec::from_iter(cuts.into_iter().flatten())));
+            let cut = sim.renderer.with_svg(|svg| cut_along(&svg.nodes(), [from, to])).flatten();
+            if let Some(cut) = cut
+                && from.distance(to) >= CUT_LENGTH_MIN
+            {
+                sim.session.act(cut);
                 sim.app.dispatch(AppAction::SetTool(Tool::Select));
             }
         })

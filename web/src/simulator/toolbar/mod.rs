@@ -110,7 +110,7 @@ fn partition_button(sim: &SimulatorContext) -> Html {
     let (symbol, label, help, onclick) = if heals {
         (Icon::Heal, phrase!("Heal"), phrase!("Heal all links"), sim.act_on_click(Action::HealAll))
     } else {
-        let help = phrase!("Draw a line between nodes to cut the links that it crosses.");
+        let help = phrase!("Draw a line between nodes to split the network in two.");
         let toggle = AppAction::SetTool(if is_drawing { Tool::Select } else { Tool::Cut });
         let onclick = sim.dispatch_on_click(toggle).reform(move |event: MouseEvent| {
             // A click from the keyboard has no count. Its user continues with the arrow keys.
