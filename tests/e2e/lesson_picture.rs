@@ -141,18 +141,18 @@ fn the_main_panel_keeps_its_place_during_the_motion() {
 
 #[test]
 fn both_views_of_a_lesson_have_menus() {
-    let page = PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=99").open();
+    let page = PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=3").open();
     page.wait_until_settled();
-    page.select("#lesson-node-B").click();
+    page.select("#lesson-node-C").click();
     page.menu_item("Crash").click();
-    page.wait_for("a crash", |state| state["nodes"][1]["status"] == json!("crashed"));
+    page.wait_for("a crash", |state| state["nodes"][2]["status"] == json!("crashed"));
     page.wait_until("the focus", "return document.activeElement.id === 'lesson-view'");
-    page.key(Key::Right);
-    page.select("#lesson-node-C .fig-selection");
+    page.key(Key::Left);
+    page.select("#lesson-node-B .fig-selection");
     page.find("button", "Cluster").click();
     page.wait_until("the cluster", "return document.querySelector('#stage').clientWidth > 600");
-    page.click_node_menu_item("B", "Restart");
-    page.wait_for("a restart", |state| state["nodes"][1]["status"] != json!("crashed"));
+    page.click_node_menu_item("C", "Restart");
+    page.wait_for("a restart", |state| state["nodes"][2]["status"] != json!("crashed"));
 }
 
 #[test]

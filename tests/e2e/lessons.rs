@@ -80,6 +80,23 @@ fn space_bar_leads_through_the_tour_to_the_next_lesson() {
 }
 
 #[test]
+fn the_cluster_reacts_to_the_fault_that_the_tour_invites() {
+    let page = PageBuilder::new("#/lab?preset=raft/tour&stop=8").open();
+    page.wait_for_text("select a server to crash it");
+    page.wait_until_settled();
+    page.find_by_prefix("button", "Node A,").click();
+    page.find("menuitem", "Crash").click();
+    for text in ["candidate", "commits up to index 3", "Writes can commit."] {
+        page.wait_for_text(text);
+    }
+    assert!(page.select(".run-outcome").text().contains("B leads"));
+    page.select("#stage:focus");
+    page.find("button", "Back to lesson").click();
+    page.wait_for_step("raft/tour", 8);
+    assert_eq!(page.state()["nodes"][0]["status"], "up");
+}
+
+#[test]
 fn wrong_answer_appears_with_its_question_and_explanation() {
     let page = PageBuilder::new("#/lab?preset=raft/election").open();
     page.start_lesson("raft/election");

@@ -199,7 +199,7 @@ impl ApiContext {
             let text = format!("the action would have no effect: {}", reason.render(english));
             return Err(CommandError { code: "failed", text });
         }
-        session.act(action);
+        session.send(PlayerCommand::ActForHost(action));
         Ok(())
     }
 

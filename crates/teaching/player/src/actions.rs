@@ -1,7 +1,7 @@
 //! Applies faults, requests and answers to a script's prompts.
 
 use quorate_core::{Language, NodeId, Prompt, Text, text, tr};
-use quorate_lesson::RunSide;
+use quorate_lesson::{ActionKind, RunSide, Task};
 use quorate_scenario::limits::ACTIONS_MAX;
 use quorate_scenario::{applies_to_both, parse_action};
 use quorate_simulator::{Action, Detail, Record};
@@ -83,6 +83,29 @@ impl Player {
         } else {
             self.play();
         }
+    }
+
+    pub(crate) fn act_for_user(&mut self, side: RunSide, actions: Vec<Action>) {
+        // Leave first, so that returning to the lesson restores the run that its text describes.
+        if self.needs_free_play(&actions) {
+            self.leave_lesson();
+            self.play();
+        }
+        self.act(side, actions, Cause::UserAction);
+    }
+
+    /// True if the lesson would never show the effect of the actions, because time does not pass
+    /// after its last step.
+    fn needs_free_play(&self, actions: &[Action]) -> bool {
+        let Some(shown) = self.current_step() else { return false };
+        // A question must stay on screen. With manual delivery, each action is its own effect.
+        let asks = matches!(shown.step().task, Task::Question(_));
+        if !shown.is_last() || asks || self.first.is_manual() {
+            return false;
+        }
+        // A setting or a bug only prepares for a later fault or request.
+        let mut kinds = actions.iter().map(ActionKind::from_action);
+        kinds.any(|kind| !matches!(kind, ActionKind::Set | ActionKind::Bug))
     }
 
     pub(crate) fn act(&mut self, side: RunSide, actions: Vec<Action>, cause: Cause) {

@@ -43,8 +43,11 @@ pub enum Command {
     /// Removes all breakpoints.
     ClearBreakpoints,
 
-    /// Applies faults or requests at the playback position, as one undo step.
+    /// Applies faults or requests at the playback position, as one undo step. At a lesson's last
+    /// step, it also leaves the lesson and plays.
     Act(Vec<Action>),
+    /// Applies an action for a host page, which controls the lesson and playback itself.
+    ActForHost(Action),
     /// Answers a script's prompt with the option that has this index.
     Choose(u32),
     /// Plays on, and leaves all prompts to the scenario or the seed until the next seek.
@@ -139,7 +142,8 @@ impl Player {
                 self.session_mut(side).breakpoints = Breakpoints::default();
             }
 
-            Command::Act(actions) => self.act(side, actions, Cause::UserAction),
+            Command::Act(actions) => self.act_for_user(side, actions),
+            Command::ActForHost(action) => self.act(side, vec![action], Cause::UserAction),
             Command::Choose(choice) => self.choose(choice),
             Command::SkipChoices => {
                 self.first.skip_choices();

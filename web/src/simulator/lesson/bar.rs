@@ -9,7 +9,7 @@ use yew::{
 };
 
 use super::ending::{can_go_forward, finish, finish_label};
-use super::focus::use_lesson_focus;
+use super::focus::{use_focus_after_leaving, use_lesson_focus};
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
@@ -33,6 +33,7 @@ pub(crate) fn LessonBar() -> Html {
     use_undo_keys(&sim);
     let step = sim.current_step();
     use_lesson_focus(&sim, step.as_ref(), &continue_button);
+    use_focus_after_leaving(&sim);
     use_save_completion(&sim, step.as_ref());
     if sim.app.presentation.display_mode == DisplayMode::Slide {
         return html! {

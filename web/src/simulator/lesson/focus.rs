@@ -8,8 +8,10 @@ use web_sys::HtmlElement;
 use yew::{NodeRef, hook, use_effect_with, use_mut_ref};
 
 use super::lesson_title;
-use crate::platform::browser::has_element;
+use crate::platform::browser::{focus, has_element};
+use crate::simulator::cluster_view::view_element_id;
 use crate::simulator::context::SimulatorContext;
+use crate::state::Side;
 
 /// Focuses a question's heading, from which Tab leads to the choices. At the opening and at other
 /// steps, focuses the continue button. Does nothing while the user is typing.
@@ -41,6 +43,17 @@ pub(super) fn use_lesson_focus(
         let target = if is_question { question_start() } else { continue_button.cast() };
         if let Some(target) = target {
             let _ = target.focus();
+        }
+    });
+}
+
+/// Leaving a lesson replaces its picture and its buttons. If one of them had the focus, the main
+/// view takes it.
+#[hook]
+pub(super) fn use_focus_after_leaving(sim: &SimulatorContext) {
+    use_effect_with(sim.player(Player::suspended_step).is_some(), |has_left| {
+        if *has_left && document().has_focus().unwrap_or(false) && !has_element(":focus") {
+            focus(&view_element_id(Side::First));
         }
     });
 }

@@ -20,7 +20,7 @@ pub(crate) fn UndoButtons() -> Html {
         html! {
             <button type="button" class="button is-icon is-large is-undo" aria-label={sim.tr(label)}
                 title={key.tooltip(help, sim.language())} {onclick}>
-                { icon(symbol) }<span>{ sim.tr(label) }</span>
+                { icon(symbol) }
             </button>
         }
     };

@@ -5,6 +5,8 @@
 
 #[cfg(test)]
 mod course_tests;
+#[cfg(test)]
+mod invitation_tests;
 mod scene;
 #[cfg(test)]
 mod scene_tests;
