@@ -325,6 +325,11 @@ fn labs_are_tested_once_per_distinct_program() {
         (&*book.rows()[1].marks[0].reason, book.rows()[3].unanswered_items()),
         ("Two leaders", vec![0])
     );
+
+    book.set_lab_result(0, LabResult::Passed.with_note(Some("Not reached".into())));
+    let row = &book.rows()[0];
+    assert!(book.row_notes(row).contains(&"Item 1: Not reached".to_owned()));
+    assert_eq!(row.final_grade(), Points::parse("5"));
 }
 
 #[test]

@@ -99,6 +99,18 @@ fn lab_step_replays_failure_and_keeps_passing_code() {
 }
 
 #[test]
+fn unreached_test_is_noted_and_completes_the_step() {
+    let page = PageBuilder::new("#/editor/labs/paxos/1").reduced_motion().open();
+    let only_once = "if this.ballot == 0 { this.start_ballot(); }";
+    paste(&page, &solution("paxos/1").replace("this.start_ballot();", only_once));
+    page.find("button", "Test").click();
+    wait_for_tests(&page, "Quick");
+    page.wait_for_text("Not reached: the code did not start");
+    page.find("link", "Next step");
+    page.assert_accessible();
+}
+
+#[test]
 fn failures_in_every_lab_can_be_replayed() {
     let page = PageBuilder::new("#/editor/labs").with_script(ONE_CORE).open();
     for step in LABS.iter().flat_map(|lab| sample(1, lab.steps())) {

@@ -4,6 +4,8 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{Ratio, Tick};
 use quorate_simulator::{Action, NetworkChange, ScheduledAction, Setup, Timestamp, Trial};
 
+use crate::cues::Cues;
+
 /// The index of the parameter that holds a custom protocol's deadline for liveness properties.
 pub(crate) const DEADLINE: usize = 0;
 /// How long a run continues after its last action.
@@ -17,6 +19,7 @@ pub(crate) struct Episodes {
     pub(crate) setup: Setup,
     pub(crate) list: Vec<Vec<ScheduledAction>>,
     pub(crate) min_duration: Tick,
+    pub(crate) cues: Cues,
 }
 
 impl Episodes {

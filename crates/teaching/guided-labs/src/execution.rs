@@ -8,10 +8,14 @@ use quorate_custom_protocol::{property_line, run_warnings};
 use quorate_random_testing::Nemesis;
 use quorate_scenario::custom::fit_in_link;
 use quorate_scenario::{Scenario, script};
-use quorate_simulator::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, Verdict};
+use quorate_simulator::{
+    Detail, PropertyStatus, Record, Run, ScheduledAction, Timestamp, Trial, Verdict,
+};
 
 use crate::ballot_table::BallotRecorder;
+use crate::cues::Reach;
 use crate::episodes::{DEADLINE, Episodes, SETTLE_TIME, is_repair};
+use crate::fast_forward::FastForward;
 use crate::observations::Observations;
 use crate::report::{Counterexample, Effort, LocalizedMessage};
 
@@ -57,6 +61,7 @@ pub(crate) struct Execution {
     trial: Trial,
     /// The nemesis, if any, and the time at which it starts.
     nemesis: Option<(Nemesis, Tick)>,
+    fast_forward: FastForward,
     ballots: BallotRecorder,
     observations: Observations,
     run: Run,
@@ -77,6 +82,7 @@ impl Execution {
             run: Run::new(&trial.setup, &trial.actions),
             record: Record::new(Detail::Steps),
             horizon: trial.end.tick,
+            fast_forward: FastForward::new(episodes.cues.clone(), &trial.setup),
             episodes,
             trial,
             nemesis,
@@ -106,6 +112,9 @@ impl Execution {
             if let Some(violation) = self.violation() {
                 return Some(Outcome::Failed(violation));
             }
+            for event in &self.record.events {
+                self.fast_forward.react(event, &mut self.run);
+            }
             self.run_nemesis();
             if !has_work {
                 // The run ends at this time even if a liveness property is still pending.
@@ -129,10 +138,23 @@ impl Execution {
         }
     }
 
+    /// Returns those of the first `count` actions that come from the schedule or the nemesis. The
+    /// others advance a node. They are not counted as faults, and a repeated run adds them again.
+    fn planned_actions(&self, count: usize) -> impl Iterator<Item = &ScheduledAction> {
+        let added = self.fast_forward.added();
+        let indexes = (0..count).filter(|index| added.binary_search(index).is_err());
+        indexes.map(|index| &self.run.actions()[index])
+    }
+
+    pub(crate) const fn reach(&self) -> Reach {
+        self.fast_forward.reach()
+    }
+
     /// Returns the scripted episodes, plus one episode for each action that the nemesis added.
     pub(crate) fn episodes(&self) -> Episodes {
         let mut scripted = self.trial.actions.iter().peekable();
-        let added = self.run.actions().iter().filter(|it| scripted.next_if_eq(it).is_none());
+        let planned = self.planned_actions(self.run.actions().len());
+        let added = planned.filter(|action| scripted.next_if_eq(action).is_none());
         let mut episodes = self.episodes.clone();
         episodes.list.extend(added.map(|action| vec![action.clone()]));
         if self.nemesis.is_some() {
@@ -142,7 +164,7 @@ impl Execution {
     }
 
     pub(crate) fn effort(&self) -> Effort {
-        let applied = self.run.actions()[..self.run.applied()].iter();
+        let applied = self.planned_actions(self.run.applied());
         let faults = applied.filter(|it| it.action.is_fault() && !is_repair(&it.action)).count();
         Effort { runs: 1, events: self.events(), faults: faults as u64 }
     }
@@ -168,7 +190,8 @@ impl Execution {
         let mut verdicts = world.verdicts().iter().enumerate();
         let Some((index, verdict)) = verdicts.find(|(_, it)| it.status == PropertyStatus::Violated)
         else {
-            return (self.events() >= EVENTS_MAX).then(|| {
+            let limit = EVENTS_MAX + self.fast_forward.added().len() as u64;
+            return (self.events() >= limit).then(|| {
                 let mut message: LocalizedMessage = text!(
                     "The run exceeded {count} events.",
                     count = Argument::Number(EVENTS_MAX as i64)
@@ -236,7 +259,8 @@ impl Execution {
             message.append(|it| [tr!(it, " Warning: "), &warning.render(it)].concat());
         }
         let actions = self.run.actions()[..self.run.applied()].to_vec();
-        let faults = actions.iter().filter(|scheduled| scheduled.action.is_fault()).count();
+        let planned = self.planned_actions(actions.len());
+        let faults = planned.filter(|scheduled| scheduled.action.is_fault()).count();
         let end = Some(self.run.world().timestamp());
         let mut scenario = Scenario { actions, end, ..Scenario::new(self.trial.setup) };
         fit_in_link(&mut scenario, &[property]);
@@ -261,13 +285,15 @@ mod tests {
     use quorate_simulator::Setup;
 
     use super::*;
+    use crate::cues::Cues;
 
     #[test]
     fn run_passes_only_if_the_properties_of_the_lab_were_checked() {
         let passes = |code, checker| {
             let protocol = compile_with_checker(code, checker).expect("valid code");
             let setup = Setup::new(protocol, 1);
-            let episodes = Episodes { setup, list: Vec::new(), min_duration: 0 };
+            let episodes =
+                Episodes { setup, list: Vec::new(), min_duration: 0, cues: Cues::default() };
             let mut execution = Execution::new(episodes, None);
             matches!(execution.advance(&mut 100), Some(Outcome::Passed))
         };
@@ -289,7 +315,8 @@ mod tests {
             let checker = format!("fn invariant_lab(nodes) {{ {body} }}");
             let protocol = compile_with_checker("fn on_start() {}", &checker).expect("valid code");
             let setup = Setup::new(protocol, 1);
-            let episodes = Episodes { setup, list: Vec::new(), min_duration: 0 };
+            let episodes =
+                Episodes { setup, list: Vec::new(), min_duration: 0, cues: Cues::default() };
             let outcome = Execution::new(episodes, None).advance(&mut 100);
             let Some(Outcome::Failed(violation)) = outcome else { panic!("{body} should fail") };
             assert_eq!(violation.kind, expected, "{body}");

@@ -7,7 +7,9 @@ use quorate_core::{AnyProtocol, Argument, Language, PerLanguage, text};
 use quorate_custom_protocol::listing::localize_code;
 use quorate_custom_protocol::{Diagnostic, compile_with_checker};
 use quorate_scenario::Scenario;
+use quorate_simulator::Action;
 
+use crate::cues::Goal;
 use crate::labs::LABS;
 use crate::names::Names;
 use crate::plan::TestPlan;
@@ -27,12 +29,15 @@ pub struct Lab {
     /// The `quorum` setting: the nodes that must be running for a liveness deadline to apply.
     pub(crate) quorum: &'static str,
     /// The message types that the fault schedules refer to. The checker declares them, so that the
-    /// schedules parse even if the student's code does not use them.
+    /// schedules parse even if the student's code does not use them. If the lab has elections or
+    /// ballots, the first type starts them.
     pub(crate) messages: &'static [&'static str],
     /// The timers that the fault schedules refer to.
     pub(crate) timers: &'static [&'static str],
     /// Finds a solution's names, given the step's number. `None` if the tests need no name.
     pub(crate) find_names: Option<fn(&mut Probe, usize) -> Names>,
+    /// Returns what a scheduled action should make its node do, if anything.
+    pub(crate) goal_of: fn(&Action, &dyn AnyProtocol) -> Option<Goal>,
     /// The deadline for liveness properties, in milliseconds.
     pub(crate) deadline: u64,
     /// The number of the first step whose solution must handle the nemesis's client requests.
@@ -221,7 +226,7 @@ impl Step {
     pub fn scenario(self, code: &str) -> Result<Scenario, Diagnostic> {
         let names = self.names(code)?;
         let protocol = self.compile_with(code, None, &names)?;
-        let trial = Schedule::new(&self.tests()[0], 1).parse(protocol, &names).to_trial();
+        let trial = Schedule::new(&self.tests()[0], 1).parse(self.lab, protocol, &names).to_trial();
         Ok(Scenario { actions: trial.actions, ..Scenario::new(trial.setup) })
     }
 

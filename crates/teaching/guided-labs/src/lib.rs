@@ -17,8 +17,13 @@
 //! checker also compares each handler's effects with the numbered rules of the instructions. These
 //! checks exempt the known safe designs, which are in `tests/variants`.
 //!
-//! **A name never decides a pass.** A [`probe`] run shows what a solution calls its timers and
-//! messages. The tests adopt these [`names`], or fail with a *Lab convention*.
+//! **The tests adopt a solution's names.** A [`probe`] run shows what it calls its timers and
+//! messages. The tests use these [`names`], or fail with a *Lab convention*. A few rules still need
+//! a field's name, and `docs/reference/grading.md` lists them.
+//!
+//! **A scheduled election or ballot starts, or the result says so.** If a node does not act on one
+//! of the [`cues`], the run will [`fast_forward`] it. If that fails in every run, the test gets a
+//! *not reached* note, which does not change its status.
 //!
 //! **Explanations never change a grade.** A run that has failed is repeated with further rules. If
 //! a handler breaks one of them, the failure is reported there, rather than at its late effect.
@@ -36,8 +41,10 @@
 //! [`Tester`]s. [`TestRun`] combines the two on one thread.
 
 mod ballot_table;
+mod cues;
 mod episodes;
 mod execution;
+mod fast_forward;
 mod lab;
 mod labs;
 mod minimize;

@@ -8,6 +8,8 @@ use quorate_custom_protocol::timer_and_message_names;
 use quorate_simulator::Action;
 
 const UNKNOWN_NAME: &str = include_str!("../labs/unknown_name.rhai");
+/// How Raft's checker recognizes a pre-vote if the probe saw no complete election.
+const ANY_FLAG: &str = r#"msg.keys().some(|key| key != "granted" && msg[key] == true)"#;
 /// The variables and fields through which a checker reads a timer or a message's field.
 const OWNERS: [&str; 4] = ["msg", "response", "timers", "timers_changed"];
 /// A property is called for each event type that it mentions, so these cannot be substituted. The
@@ -36,13 +38,14 @@ pub(crate) struct Names {
     aliases: Vec<(Name, String)>,
     /// The first name that the solution must use but does not.
     missing: Option<Name>,
+    /// The Rhai condition that replaces [`ANY_FLAG`].
+    pub(crate) pre_vote: Option<String>,
 }
 
 impl Names {
     /// Makes the tests use `alias` in place of `name`. Aliases are substituted in this order.
     pub(crate) fn alias(&mut self, name: Name, alias: &str) {
-        let is_plain = alias.chars().all(|it| it.is_alphanumeric() || "_-.: ".contains(it));
-        if !is_plain || alias.is_empty() || EVENT_TYPES.contains(&alias) {
+        if !is_plain(alias) {
             self.require(name);
         } else if alias != name.text() {
             self.aliases.push((name, alias.to_owned()));
@@ -62,9 +65,18 @@ impl Names {
 
     /// Returns the solution's name for a timer.
     pub(crate) fn timer(&self, name: &'static str) -> &str {
-        match self.aliases.iter().find(|(other, _)| *other == Name::Timer(name)) {
+        self.resolve(Name::Timer(name))
+    }
+
+    /// Returns the solution's name for a message type.
+    pub(crate) fn message(&self, name: &'static str) -> &str {
+        self.resolve(Name::Message(name))
+    }
+
+    fn resolve(&self, name: Name) -> &str {
+        match self.aliases.iter().find(|(other, _)| *other == name) {
             Some((_, alias)) => alias,
-            None => name,
+            None => name.text(),
         }
     }
 
@@ -81,7 +93,7 @@ impl Names {
 
     /// Rewrites a part of the checker. The student's code is never changed.
     pub(crate) fn adapt_source(&self, source: &str) -> String {
-        let mut source = source.to_owned();
+        let mut source = source.replace(ANY_FLAG, self.pre_vote.as_deref().unwrap_or(ANY_FLAG));
         for (name, alias) in &self.aliases {
             let name = name.text();
             let alias = format!("\"{alias}\"");
@@ -131,4 +143,11 @@ impl Names {
         let (_, alias) = self.aliases.iter().find(|(name, _)| *name == wanted)?;
         all.iter().position(|name| name == alias)
     }
+}
+
+/// True if a solution's text can be put in a checker's string literal.
+pub(crate) fn is_plain(text: &str) -> bool {
+    text.chars().all(|letter| letter.is_alphanumeric() || "_-.: ".contains(letter))
+        && !text.is_empty()
+        && !EVENT_TYPES.contains(&text)
 }

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
+use crate::cues::Reach;
 use crate::lab::Step;
 use crate::report::{Effort, Failure, TestReport, TestResult, TestStatus};
 use crate::test::{Depth, Test};
@@ -23,6 +24,7 @@ pub struct WorkUnit {
 pub struct UnitResult {
     pub(crate) unit: WorkUnit,
     pub(crate) effort: Effort,
+    pub(crate) reach: Reach,
     pub(crate) failure: Option<Box<Failure>>,
 }
 
@@ -34,7 +36,8 @@ pub struct UnitResult {
 pub struct TestPlan {
     step: Step,
     report: TestReport,
-    first_seed: u64,
+    /// The first of the consecutive seeds that replace each test's own.
+    first_seed: Option<u64>,
     /// The number of runs of each test that have been handed out.
     issued_runs: Vec<u32>,
     /// The units that have been handed out and have not taken effect yet, in order.
@@ -54,7 +57,7 @@ impl TestPlan {
         let plan = Self {
             step,
             report,
-            first_seed: 1,
+            first_seed: None,
             issued_runs: vec![0; step.tests().len()],
             outstanding: VecDeque::new(),
             minimizations: VecDeque::new(),
@@ -67,8 +70,8 @@ impl TestPlan {
     /// Runs every test with these seeds. At most `u32::MAX` seeds are used.
     #[must_use]
     pub fn with_seeds(mut self, seeds: RangeInclusive<u64>) -> Self {
-        self.first_seed = *seeds.start();
-        let count = seeds.end().checked_sub(self.first_seed).map_or(0, |it| it.saturating_add(1));
+        self.first_seed = Some(*seeds.start());
+        let count = seeds.end().checked_sub(*seeds.start()).map_or(0, |it| it.saturating_add(1));
         self.with_runs(|_| u32::try_from(count).unwrap_or(u32::MAX))
     }
 
@@ -80,6 +83,7 @@ impl TestPlan {
             passed_runs: 0,
             runs,
             failure: None,
+            reach: Reach::default(),
         });
         self.report.tests = results.collect();
         self.report.is_finished = self.is_finished();
@@ -153,13 +157,17 @@ impl TestPlan {
                 Some(done) => (1, fraction(done, results[test].runs - quick_runs)),
             }
         })?;
-        let seed = self.first_seed + u64::from(self.issued_runs[test]);
+        let run = self.issued_runs[test];
+        let seed = match self.first_seed {
+            Some(first) => first + u64::from(run),
+            None => tests[test].seed(run),
+        };
         self.issued_runs[test] += 1;
         self.report.tests[test].status = TestStatus::Running;
         Some(WorkUnit { test, seed, should_minimize: false })
     }
 
-    fn apply(&mut self, UnitResult { unit, effort, failure }: UnitResult) {
+    fn apply(&mut self, UnitResult { unit, effort, reach, failure }: UnitResult) {
         let result = &mut self.report.tests[unit.test];
         result.failure = failure.map(|failure| *failure);
         if unit.should_minimize {
@@ -169,6 +177,7 @@ impl TestPlan {
         if result.failure.is_some() {
             return self.fail(unit);
         }
+        result.reach += reach;
         result.passed_runs += 1;
         if result.passed_runs == result.runs {
             result.status = TestStatus::Passed;

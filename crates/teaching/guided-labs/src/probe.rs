@@ -90,6 +90,16 @@ impl Probe {
         }
     }
 
+    /// True if an event changed the term of its node.
+    pub(crate) fn starts_term(&self, event: u64) -> bool {
+        let node = self.record.find(event).and_then(|event| event.location);
+        let latest_first = self.record.events.iter().rev();
+        let mut terms = latest_first
+            .filter(|other| other.number <= event && other.location == node)
+            .filter_map(|other| Some(other.after?.summary?.epoch));
+        terms.next() != terms.next()
+    }
+
     /// Returns the timer that fired in an event.
     pub(crate) fn fired_in(&self, event: u64) -> Option<&'static str> {
         match self.record.find(event)?.kind {

@@ -6,6 +6,8 @@ use quorate_core::{Argument, Language, PerLanguage, Text, Tick, phrase, text};
 use serde::{Deserialize, Serialize};
 
 use crate::ballot_table::BallotTable;
+use crate::cues::Reach;
+use crate::lab::Step;
 use crate::test::{Depth, Test};
 
 /// A checker starts its English message with this text if the solution breaks a convention.
@@ -14,7 +16,7 @@ const CONVENTION_PREFIX: &str = "Lab convention: ";
 /// The results of a step's tests so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TestReport {
-    /// One result for each test in [`Step::tests`](crate::Step::tests).
+    /// One result for each test in [`Step::tests`].
     pub tests: Vec<TestResult>,
     /// True if all tests have finished and minimization is complete.
     pub is_finished: bool,
@@ -46,6 +48,8 @@ pub struct TestResult {
     pub runs: u32,
     /// The failure, if any. A test stops at its first failing run.
     pub failure: Option<Failure>,
+    #[serde(default)]
+    pub(crate) reach: Reach,
 }
 
 /// The status of a test.
@@ -133,6 +137,21 @@ impl TestReport {
         (done.fold(0, u32::saturating_add), total.fold(0, u32::saturating_add))
     }
 
+    /// Describes the tests that were [not reached](TestResult::is_not_reached), if any.
+    #[must_use]
+    pub fn not_reached_note(&self, step: Step, language: Language) -> Option<String> {
+        let first = self.tests.iter().position(TestResult::is_not_reached)?;
+        let note = text!(
+            "Not reached: the code did not start a scheduled election or ballot in {count} test, \
+             “{test}”. That test counts as passed, but may have missed a mistake."
+                | "Not reached: the code did not start a scheduled election or ballot in {count} \
+                   tests, including “{test}”. They count as passed, but may have missed a mistake.",
+            count = self.tests.iter().filter(|test| test.is_not_reached()).count(),
+            test = Argument::Phrase(step.tests().get(first)?.title),
+        );
+        Some(note.render(language))
+    }
+
     /// Returns the first failure and the index of its test.
     #[must_use]
     pub fn first_failure(&self) -> Option<(usize, &Failure)> {
@@ -142,6 +161,12 @@ impl TestReport {
 }
 
 impl TestResult {
+    /// True if the test passed, but one of its scheduled elections or ballots started in no run.
+    #[must_use]
+    pub fn is_not_reached(&self) -> bool {
+        self.status == TestStatus::Passed && !self.reach.is_complete()
+    }
+
     pub(crate) const fn is_unfinished(&self) -> bool {
         matches!(self.status, TestStatus::Pending | TestStatus::Running)
     }

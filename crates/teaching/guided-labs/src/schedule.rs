@@ -7,7 +7,9 @@ use quorate_core::{AnyProtocol, Digest, NodeId, Tick};
 use quorate_scenario::parse_action;
 use quorate_simulator::{Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp};
 
+use crate::cues::Cues;
 use crate::episodes::{DEADLINE, Episodes};
+use crate::lab::Lab;
 use crate::names::Names;
 use crate::test::Test;
 
@@ -49,6 +51,10 @@ impl Schedule {
             time_unit: MILLISECOND,
             nemesis_period: None,
         };
+        if let Some(further_schedule) = test.further_schedule(seed) {
+            further_schedule(&mut schedule);
+            return schedule;
+        }
         (test.schedule)(&mut schedule);
         if test.is_variation(seed) {
             schedule.vary();
@@ -119,6 +125,13 @@ impl Schedule {
     /// Sets the message delay to between 2 and 4 ms for the whole run.
     pub(crate) const fn use_fast_network(&mut self) {
         self.has_fast_network = true;
+    }
+
+    /// Adds the actions of a schedule with their times multiplied by `factor`, for designs that
+    /// wait for a timer before they send.
+    pub(crate) fn stretch(&mut self, schedule: fn(&mut Self), factor: u64) {
+        schedule(self);
+        self.time_unit *= factor;
     }
 
     /// Adds an episode: timed actions in script syntax, separated by semicolons.
@@ -254,7 +267,12 @@ impl Schedule {
 
     /// Parses the actions. `protocol` must have been compiled with the lab's checker, which
     /// declares every message type and timer that a schedule uses.
-    pub(crate) fn parse(&self, protocol: &'static dyn AnyProtocol, names: &Names) -> Episodes {
+    pub(crate) fn parse(
+        &self,
+        lab: &Lab,
+        protocol: &'static dyn AnyProtocol,
+        names: &Names,
+    ) -> Episodes {
         let nodes = self.nodes.len() as u16;
         let mut setup = Setup { nodes, clients: CLIENTS_MAX, ..Setup::new(protocol, self.seed) };
         if self.has_fast_network {
@@ -262,14 +280,23 @@ impl Schedule {
         }
         let deadline = setup.parameters.get(DEADLINE) + self.deadline_extension as u32;
         setup.parameters.set(protocol.meta(), DEADLINE, deadline);
-        let parse = |(time, text): &(u64, String)| {
+        let opening_message = lab.messages.first().map_or("", |name| names.message(name));
+        let mut cues = Cues { list: Vec::new(), opening_message: opening_message.to_owned() };
+        let mut parse = |(time, text): &(u64, String)| {
             let mut action = parse_action(text, &setup)
                 .unwrap_or_else(|_| unreachable!("invalid action in a lab's schedule: {text}"));
+            // A solution may use one timer for two purposes, so find the goal before renaming.
+            let goal = (lab.goal_of)(&action, protocol);
             names.adapt_action(&mut action, protocol);
-            ScheduledAction { at: Timestamp::at(time * self.time_unit), action }
+            let scheduled = ScheduledAction { at: Timestamp::at(time * self.time_unit), action };
+            if let Some(goal) = goal {
+                cues.list.push((scheduled.clone(), goal));
+            }
+            scheduled
         };
-        let list = self.episodes.iter().map(|it| it.iter().map(parse).collect()).collect();
-        Episodes { setup, list, min_duration: self.min_duration * MILLISECOND }
+        let list =
+            self.episodes.iter().map(|episode| episode.iter().map(&mut parse).collect()).collect();
+        Episodes { setup, list, min_duration: self.min_duration * MILLISECOND, cues }
     }
 }
 

@@ -9,6 +9,8 @@ use crate::schedule::Schedule;
 const VARIATIONS: u32 = 9;
 /// A quick test divides the number of runs of an inherited test by this value.
 const INHERITED_RUNS_DIVISOR: u32 = 4;
+/// The seed of a test's first further run. It exceeds the seeds of the other runs at any depth.
+pub(crate) const FIRST_FURTHER_SEED: u64 = 1_001;
 
 /// The amount of testing. Each depth has a fixed list of runs, so the result does not depend on the
 /// speed of the machine.
@@ -22,7 +24,8 @@ pub enum Depth {
     Thorough,
 }
 
-/// A test: a fault schedule that is run with consecutive seeds, starting at 1.
+/// A test: a fault schedule that is run with consecutive seeds, starting at 1. It may have a few
+/// *further runs* of a second schedule, which brings other designs into the same situation.
 #[derive(Clone, Copy)]
 pub struct Test {
     /// The ID, which is unique within the step. The ID of an inherited test starts with the number
@@ -42,6 +45,9 @@ pub struct Test {
     plain_runs: u32,
     /// The number of further seeds in a thorough test. If 0, the schedule must never be varied.
     variations: u32,
+    /// The number of further runs, at either depth. They are included in `runs`.
+    further_runs: u32,
+    further_schedule: fn(&mut Schedule),
     is_repeated: bool,
 }
 
@@ -62,6 +68,8 @@ impl Test {
             schedule,
             plain_runs: runs,
             variations: VARIATIONS,
+            further_runs: 0,
+            further_schedule: schedule,
             is_repeated: false,
         }
     }
@@ -89,6 +97,26 @@ impl Test {
         Self { variations, ..self }
     }
 
+    /// Adds runs of a second schedule. A new test would change the partial credit of old solutions.
+    pub(crate) const fn with_further_runs(self, runs: u32, schedule: fn(&mut Schedule)) -> Self {
+        Self { runs: self.runs + runs, further_runs: runs, further_schedule: schedule, ..self }
+    }
+
+    /// Returns the second schedule, if this is the seed of a further run.
+    pub(crate) fn further_schedule(&self, seed: u64) -> Option<fn(&mut Schedule)> {
+        let index = seed.checked_sub(FIRST_FURTHER_SEED)?;
+        (index < u64::from(self.further_runs)).then_some(self.further_schedule)
+    }
+
+    /// Returns the seed of a run, given its index. The further runs are the last quick runs.
+    pub(crate) fn seed(&self, run: u32) -> u64 {
+        match run.checked_sub(self.runs - self.further_runs) {
+            None => u64::from(run) + 1,
+            Some(index) if index < self.further_runs => FIRST_FURTHER_SEED + u64::from(index),
+            Some(_) => u64::from(run - self.further_runs) + 1,
+        }
+    }
+
     /// Marks a test whose schedule the next step also lists, so that it is not inherited as well.
     pub(crate) const fn repeated(self) -> Self {
         Self { is_repeated: true, ..self }
@@ -98,7 +126,7 @@ impl Test {
     pub(crate) fn inherit(&self, number: usize) -> Option<Self> {
         (!self.is_repeated).then(|| Self {
             id: format!("{number}/{}", self.id).leak(),
-            runs: self.runs.div_ceil(INHERITED_RUNS_DIVISOR),
+            runs: self.plain_runs.div_ceil(INHERITED_RUNS_DIVISOR) + self.further_runs,
             inherited_from: Some(number),
             ..*self
         })
@@ -114,7 +142,7 @@ impl Test {
     pub const fn runs_at(&self, depth: Depth) -> u32 {
         match depth {
             Depth::Quick => self.runs,
-            Depth::Thorough => self.plain_runs + self.variations,
+            Depth::Thorough => self.plain_runs + self.further_runs + self.variations,
         }
     }
 
@@ -122,5 +150,20 @@ impl Test {
     #[must_use]
     pub fn title(&self, language: Language) -> &'static str {
         self.title.as_str(language)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::find_step;
+
+    #[test]
+    fn further_runs_are_quick_and_displace_no_other_seed() {
+        let step = find_step("raft/6").expect("a step");
+        let test = step.tests().iter().find(|test| test.id == "5/leads-twice").expect("a test");
+        let seeds = |depth| (0..test.runs_at(depth)).map(|run| test.seed(run));
+        assert!(seeds(Depth::Quick).eq([1, 2, FIRST_FURTHER_SEED]));
+        assert!(seeds(Depth::Thorough).eq(seeds(Depth::Quick).chain(3..=24)));
     }
 }

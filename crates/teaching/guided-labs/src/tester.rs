@@ -57,7 +57,7 @@ impl Tester {
     #[must_use]
     pub fn start(&self, unit: WorkUnit) -> Work {
         let schedule = Schedule::new(&self.step.tests()[unit.test], unit.seed);
-        let episodes = schedule.parse(self.protocols[unit.test], &self.names);
+        let episodes = schedule.parse(self.step.lab(), self.protocols[unit.test], &self.names);
         let nemesis = schedule.nemesis_period().filter(|_| self.step.allows_nemesis());
         let execution = Execution::new(episodes, nemesis);
         let names = self.names.clone();
@@ -134,6 +134,11 @@ impl Work {
 
     fn result(&self, failure: Option<Failure>) -> UnitResult {
         let effort = self.execution.effort();
-        UnitResult { unit: self.unit, effort, failure: failure.map(Box::new) }
+        UnitResult {
+            unit: self.unit,
+            effort,
+            reach: self.execution.reach(),
+            failure: failure.map(Box::new),
+        }
     }
 }

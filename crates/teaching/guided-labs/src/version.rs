@@ -8,10 +8,10 @@ use crate::lab::{Lab, Step};
 use crate::labs::LABS;
 use crate::names::Names;
 use crate::schedule::Schedule;
-use crate::test::{Depth, Test};
+use crate::test::{Depth, FIRST_FURTHER_SEED, Test};
 
-/// Returns a digest of the package version and of each test's checker, number of runs, and first
-/// and last schedules.
+/// Returns a digest of the package version and of each test's checker, number of runs, and first,
+/// last and further schedules.
 #[must_use]
 pub fn tests_version() -> &'static str {
     static VERSION: LazyLock<String> = LazyLock::new(|| {
@@ -24,6 +24,7 @@ pub fn tests_version() -> &'static str {
 
 fn digest(step: Step, test: &Test) -> u64 {
     let runs = test.runs_at(Depth::Thorough);
-    let schedules = [1, 2, 3, runs].map(|seed| Schedule::new(test, seed.into()).digest());
+    let seeds = [1, 2, 3, test.seed(runs - 1), FIRST_FURTHER_SEED];
+    let schedules = seeds.map(|seed| Schedule::new(test, seed).digest());
     Digest::of(&(step.checker(Some(test), &Names::default()), test.runs, runs, schedules))
 }

@@ -70,6 +70,9 @@ pub(super) fn StepTests(props: &StepTestsProps) -> Html {
                     }
                 </p>
                 { test_list(&workspace, step, language) }
+                <p class="note" role="status">
+                    { report.and_then(|report| report.not_reached_note(step, language)) }
+                </p>
                 { outcome(&workspace, step, language) }
                 <div aria-live="polite">{ props.children.clone() }</div>
             </div>
@@ -164,6 +167,12 @@ fn row(
     let fraction = text!("{count} of {total}", count = passed);
     let failure = result.and_then(|result| result.failure.as_ref());
     let (class, symbol, label, count) = match status {
+        TestStatus::Passed if result.is_some_and(TestResult::is_not_reached) => (
+            "is-pending",
+            Some(Icon::Warning),
+            Some(phrase!(": passed")),
+            text!("not reached" as lab_test),
+        ),
         TestStatus::Passed => ("is-passed", Some(Icon::Check), Some(phrase!(": passed")), runs),
         TestStatus::Failed if failure.is_some_and(|failure| failure.is_unchecked) => {
             ("is-pending", Some(Icon::Warning), None, text!("not checked"))

@@ -176,17 +176,19 @@ fn run_lab_tests(
 }
 
 fn lab_result(step: Step, report: &TestReport, language: Language) -> LabResult {
-    report.first_failure().map_or(LabResult::Passed, |(test, failure)| LabResult::Failed {
-        reason: failure.describe(&step.tests()[test], language),
-        passed: report.count(TestStatus::Passed),
-        total: report.tests.len(),
-        unchecked: report
-            .tests
-            .iter()
-            .flat_map(|it| &it.failure)
-            .filter(|it| it.is_unchecked)
-            .count(),
-    })
+    let result =
+        report.first_failure().map_or(LabResult::Passed, |(test, failure)| LabResult::Failed {
+            reason: failure.describe(&step.tests()[test], language),
+            passed: report.count(TestStatus::Passed),
+            total: report.tests.len(),
+            unchecked: report
+                .tests
+                .iter()
+                .flat_map(|it| &it.failure)
+                .filter(|it| it.is_unchecked)
+                .count(),
+        });
+    result.with_note(report.not_reached_note(step, language))
 }
 
 /// Returns every message that can affect a grade. The rows that need review come last.

@@ -48,6 +48,10 @@ impl GradedSolution {
         self.report.as_ref().ok()?.first_failure()
     }
 
+    fn note(&self, step: Step, language: Language) -> Option<String> {
+        self.report.as_ref().ok()?.not_reached_note(step, language)
+    }
+
     fn reason(&self, step: Step, language: Language) -> Option<String> {
         let failure = self.first_failure();
         let failure = failure.map(|(test, it)| it.describe(&step.tests()[test], language));
@@ -80,7 +84,14 @@ pub(super) fn grade(
             }
             Progress::Started { .. } => {}
             Progress::Finished(solution) => {
-                if is_text && !(globals.quiet && solution.passed()) {
+                let note = solution.note(step, language);
+                // The CSV columns are fixed, and `reason` means a failure.
+                if let Some(note) = &note
+                    && options.csv
+                {
+                    crate::out::note(&[&solution.file, tr!(language, ": "), note].concat());
+                }
+                if is_text && !(globals.quiet && solution.passed() && note.is_none()) {
                     if globals.quiet {
                         print_heading(&solution.file, &solution.warnings, language, out);
                     }
@@ -203,7 +214,7 @@ fn print_heading(file: &str, warnings: &[String], language: Language, out: &mut 
     }
 }
 
-/// Prints one line per test. With `--quiet`, only failed tests are listed.
+/// Prints one line per test. With `--quiet`, only failed and unreached tests are listed.
 fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &mut Out) {
     let language = globals.language;
     let report = match &solution.report {
@@ -215,6 +226,7 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
         let (style, status_label) = match &result.failure {
             Some(failure) if failure.is_unchecked => (style::WARNING, phrase!("UNKNOWN")),
             Some(_) => (style::ERROR, phrase!("FAIL")),
+            None if result.is_not_reached() => (style::WARNING, phrase!("PASS")),
             None if globals.quiet => continue,
             None if test.inherited_from.is_some() && !globals.verbose => {
                 inherited_count += 1;
@@ -223,9 +235,10 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
             None => (style::SUCCESS, phrase!("PASS")),
         };
         let line = Line::indented(2).styled(style, status_label.as_str(language)).pad(TITLE_COLUMN);
-        let details = result.failure.as_ref().map_or(
-            text!(" ({count} run)" | " ({count} runs)", count = result.runs),
-            |failure| {
+        let details = match &result.failure {
+            None if result.is_not_reached() => text!(" (not reached)"),
+            None => text!(" ({count} run)" | " ({count} runs)", count = result.runs),
+            Some(failure) => {
                 let (seed, run) =
                     (Argument::Number(failure.seed as i64), failure.minimized_or_original());
                 text!(
@@ -234,8 +247,8 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
                     time = Argument::Duration(run.time),
                     count = run.faults
                 )
-            },
-        );
+            }
+        };
         out.print(&line.plain(test.title(language)).styled(style::DIM, &globals.render(details)));
         if let Some(failure) = &result.failure {
             let run = failure.minimized_or_original();
@@ -253,6 +266,9 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
             "{count} test from earlier steps" | "{count} tests from earlier steps",
             count = inherited_count,
         ))));
+    }
+    if let Some(note) = report.not_reached_note(step, language) {
+        out.print(&Line::indented(2).wrap().styled(style::WARNING, &note));
     }
     if report.passed() {
         out.print(&Line::indented(2).wrap().styled(style::DIM, &report.effort.describe(language)));
@@ -276,7 +292,13 @@ fn to_json(step: Step, solution: &GradedSolution, language: Language) -> Value {
                 "script": run.script,
             })
         });
-        json!({"id": test.id, "pass": failure.is_none(), "runs": result.runs, "failure": failure})
+        json!({
+            "id": test.id,
+            "pass": failure.is_none(),
+            "runs": result.runs,
+            "failure": failure,
+            "not_reached": result.is_not_reached(),
+        })
     });
     json!({
         "file": solution.file,

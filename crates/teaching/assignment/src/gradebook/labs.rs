@@ -24,6 +24,8 @@ pub struct LabJob {
 pub enum LabResult {
     /// All tests passed.
     Passed,
+    /// All tests passed, but some did not reach their situation. The text says so.
+    PassedWithNote(String),
     /// A test did not pass, or the code does not compile.
     Failed {
         /// The description of the first failure.
@@ -62,6 +64,15 @@ impl LabJob {
 }
 
 impl LabResult {
+    /// Adds the note about tests that did not reach their situation. It does not affect the score.
+    #[must_use]
+    pub fn with_note(mut self, note: Option<String>) -> Self {
+        let Some(note) = note else { return self };
+        let Self::Failed { reason, .. } = &mut self else { return Self::PassedWithNote(note) };
+        *reason = format!("{reason} {note}");
+        self
+    }
+
     /// The result for code that does not compile.
     #[must_use]
     pub const fn invalid(reason: String) -> Self {
@@ -92,10 +103,18 @@ impl LabQueue {
         LabTicket { baselines: starter.map(|it| [it, ""].map(&mut add)), answer: add(source) }
     }
 
+    /// Returns the note about an answer that passed, if any.
+    pub(super) fn note(&self, ticket: LabTicket) -> Option<&str> {
+        match self.results.get(&ticket.answer)? {
+            LabResult::PassedWithNote(note) => Some(note),
+            LabResult::Passed | LabResult::Failed { .. } => None,
+        }
+    }
+
     /// Returns the mark, or `None` while a job is pending.
     pub(super) fn mark(&self, ticket: LabTicket, points: Points) -> Option<Mark> {
         let (reason, passed, total) = match self.results.get(&ticket.answer)? {
-            LabResult::Passed => {
+            LabResult::Passed | LabResult::PassedWithNote(_) => {
                 return Some(Mark::from_parts(points, &[true.into()], String::new()));
             }
             LabResult::Failed { reason, unchecked: 1.., .. } => {
@@ -115,7 +134,7 @@ impl LabQueue {
                     return Some(Mark::unchecked(reason.clone()));
                 }
                 LabResult::Failed { passed, .. } => *passed,
-                LabResult::Passed => total,
+                LabResult::Passed | LabResult::PassedWithNote(_) => total,
             });
         }
         let credit = Credit::new(passed.saturating_sub(free), total.saturating_sub(free));

@@ -129,6 +129,8 @@ pub enum FlagKind {
     OtherVersion,
     /// An exercise or lab could not be checked.
     Unchecked,
+    /// A lab test passed without reaching its situation.
+    NotReached,
     /// A score or ruling that the teacher entered is invalid.
     InvalidDecision,
     /// An imported score was replaced by the automatic score.
@@ -151,7 +153,11 @@ impl FlagKind {
     pub(super) const fn withholds_grade(self) -> bool {
         !matches!(
             self,
-            Self::PossiblePlagiarism | Self::IdMismatch | Self::Recalculated | Self::Unreadable
+            Self::PossiblePlagiarism
+                | Self::IdMismatch
+                | Self::NotReached
+                | Self::Recalculated
+                | Self::Unreadable
         )
     }
 
@@ -161,6 +167,7 @@ impl FlagKind {
             self,
             Self::OtherVersion
                 | Self::Unchecked
+                | Self::NotReached
                 | Self::InvalidDecision
                 | Self::Recalculated
                 | Self::Conflict

@@ -23,6 +23,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &[],
     timers: &[],
     find_names: None,
+    goal_of: |_, _| None,
     deadline: 3000,
     first_nemesis_step: 1,
     explanations: &[
@@ -63,8 +64,10 @@ const RELAYING: StepDefinition = StepDefinition {
         Test::new("delivers", phrase!("Every node delivers each request"), 10, no_faults)
             .repeated(),
         Test::new("duplicates", phrase!("Duplicate messages"), 15, duplicates),
-        Test::new("sender-crashes", phrase!("The sender crashes"), 20, sender_crashes),
-        Test::new("relay-crashes", phrase!("The sender and a relay crash"), 20, relay_crashes),
+        Test::new("sender-crashes", phrase!("The sender crashes"), 20, sender_crashes)
+            .with_further_runs(2, |schedule| schedule.stretch(sender_crashes, 10)),
+        Test::new("relay-crashes", phrase!("The sender and a relay crash"), 20, relay_crashes)
+            .with_further_runs(2, |schedule| schedule.stretch(relay_crashes, 10)),
         Test::new("random", phrase!("Random crashes"), 35, random_crashes),
         Test::new(
             "old-duplicate",

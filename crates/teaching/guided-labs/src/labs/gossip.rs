@@ -23,6 +23,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &[],
     timers: &[],
     find_names: None,
+    goal_of: |_, _| None,
     deadline: 8000,
     first_nemesis_step: 1,
     explanations: &[
@@ -48,8 +49,11 @@ const LAST_WRITER_WINS: StepDefinition = StepDefinition {
         Test::new("late-write", phrase!("An old write arrives late"), 16, late_write)
             .with_variations(4),
         Test::new("overwrite", phrase!("Another node overwrites a key"), 12, overwrite)
-            .with_variations(4),
-        Test::new("clocks", phrase!("A clock is ahead"), 8, clock_ahead).with_variations(2),
+            .with_variations(4)
+            .with_further_runs(2, |schedule| schedule.stretch(overwrite, 12)),
+        Test::new("clocks", phrase!("A clock is ahead"), 8, clock_ahead)
+            .with_variations(2)
+            .with_further_runs(2, |schedule| schedule.stretch(clock_ahead, 12)),
         Test::new("reordered", phrase!("Reordered and duplicate messages"), 20, reordered)
             .with_variations(4),
     ],
@@ -66,13 +70,15 @@ const ANTI_ENTROPY: StepDefinition = StepDefinition {
     local_properties: &[],
     tests: &[
         Test::new("deletes", phrase!("A key is deleted and written again"), 12, deletes)
-            .with_variations(4),
+            .with_variations(4)
+            .with_further_runs(2, |schedule| schedule.stretch(deletes, 12)),
         Test::new("partition", phrase!("A partition heals"), 12, partition).repeated(),
         Test::new("origin-crashes", phrase!("The origin of a write crashes"), 16, origin_crashes)
             .with_variations(4),
         Test::new("two-down", phrase!("A minority is down"), 16, two_down).with_variations(4),
         Test::new("missed-delete", phrase!("A node misses a delete"), 12, missed_delete)
-            .with_variations(4),
+            .with_variations(4)
+            .with_further_runs(2, |schedule| schedule.stretch(missed_delete, 12)),
         Test::new("long-partition", phrase!("A long partition"), 1, long_partition)
             .with_variations(0),
         Test::new("random", phrase!("Random faults"), 9, random_faults).repeated(),

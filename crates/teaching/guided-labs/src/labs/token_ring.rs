@@ -26,6 +26,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &["Token", "Data"],
     timers: &[],
     find_names: Some(find_names),
+    goal_of: |_, _| None,
     deadline: 5000,
     first_nemesis_step: 1,
     explanations: &[
@@ -112,8 +113,10 @@ const SAFE_DELIVERY: StepDefinition = StepDefinition {
     local_properties: &[],
     tests: &[
         Test::new("delivers", phrase!("Every node delivers each request"), 6, no_faults),
-        Test::new("one-behind", phrase!("One node falls behind"), 16, one_behind),
-        Test::new("two-behind", phrase!("Two nodes miss different messages"), 16, two_behind),
+        Test::new("one-behind", phrase!("One node falls behind"), 16, one_behind)
+            .with_further_runs(2, |schedule| schedule.stretch(one_behind, 4)),
+        Test::new("two-behind", phrase!("Two nodes miss different messages"), 16, two_behind)
+            .with_further_runs(4, |schedule| schedule.stretch(two_behind, 4)),
         Test::new("random", phrase!("Random faults"), 14, random_faults).with_variations(30),
     ],
 };

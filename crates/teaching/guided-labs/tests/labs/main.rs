@@ -1,6 +1,7 @@
 //! Acceptance tests for the guided labs.
 
 mod content;
+mod designs;
 mod explanations;
 mod gossip;
 mod mistakes;

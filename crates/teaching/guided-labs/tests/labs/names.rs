@@ -28,6 +28,11 @@ fn rename(code: &str, names: &str) -> String {
     renamed.replace("\"my_leader\"", "\"leader\"")
 }
 
+/// Adds fields to every message. None of them is the flag of a pre-vote.
+fn add_fields(code: &str, fields: &str) -> String {
+    code.replace("type: \"", &format!("{fields}, type: \""))
+}
+
 fn failure(step: Step, test: &str, code: &str) -> Option<Failure> {
     assert!(step.tests().iter().any(|it| it.id == test), "{step} {test}");
     let run = test_run(step, code).with_runs(|it| if it.id == test { 2 } else { 0 });
@@ -101,6 +106,20 @@ fn only_a_sticky_leader_may_ignore_candidates_without_the_leader_field() {
     assert_eq!(safe, None);
 }
 
+#[test]
+fn extra_field_does_not_disable_a_rule() {
+    for (name, test, variant) in [
+        ("raft/2", "timers", "raft-timer-on-denied-vote"),
+        ("raft/2", "higher-terms", "raft-ignores-term-in-vote-reply"),
+        ("broadcast/3", "backlog", "broadcast-retransmits-to-holders"),
+    ] {
+        let code = variant_code(variant);
+        let expected = failure(step(name), test, &code).expect(variant).property;
+        let code = add_fields(&code, "sender_id: me(), is_member: true");
+        assert_eq!(failure(step(name), test, &code).expect(variant).property, expected);
+    }
+}
+
 /// Set `VARIANTS` to a comma-separated list such as `paxos,figure-8 timers` to choose the cases.
 #[test]
 #[ignore = "slow: grades each faulty variant up to three times"]
@@ -116,7 +135,10 @@ fn renamed_faulty_variants_fail() {
     let mut problems = Vec::new();
     for (index, (name, step, code)) in variants.into_iter().enumerate() {
         for (kind, names) in [("timers", TIMERS), ("messages", MESSAGES), ("fields", FIELDS)] {
-            let renamed = rename(&code, names);
+            let mut renamed = rename(&code, names);
+            if names == FIELDS {
+                renamed = add_fields(&renamed, "sender_id: me()");
+            }
             let is_selected = match &filter {
                 Ok(filter) => filter.split(',').any(|it| format!("{name} {kind}").contains(it)),
                 // The tests adopt every timer and message type in the same way, so sample those.

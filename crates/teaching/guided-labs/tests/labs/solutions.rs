@@ -51,6 +51,7 @@ fn solutions_pass_at_both_depths_within_the_event_budget() {
             let report = run.without_minimization().finish().clone();
             println!("{step} {depth:?}: {:?}", report.effort);
             assert!(report.passed(), "{:#?}", failures(step, &report));
+            assert_eq!(report.not_reached_note(step, Language::English), None, "{step}");
             assert!(report.effort.events <= events_max, "{step}");
         }
     }

@@ -147,6 +147,7 @@ fn safe_designs_pass_the_steps_that_they_depart_from() {
         ("raft-pre-vote-current-term", "raft/5"),
         ("raft-pre-vote-next-term", "raft/4"),
         ("raft-pre-vote-next-term", "raft/6"),
+        ("raft-pre-vote-named-phase", "raft/4"),
         ("raft-renamed-vote-field", "raft/4"),
         ("raft-renamed-vote-messages", "raft/4"),
         ("raft-read-index", "raft/4"),

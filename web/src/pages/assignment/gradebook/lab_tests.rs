@@ -122,7 +122,7 @@ fn outcome(job: &LabJob, state: &JobState, language: Language) -> Option<LabResu
     match (state.phase, state.progress.as_ref().map(|progress| &progress.report)) {
         (JobPhase::Rejected, _) => Some(LabResult::invalid(state.reason.clone())),
         (JobPhase::Done, Some(JobReport::LabTests(report))) => {
-            Some(report.first_failure().map_or(LabResult::Passed, |(test, failure)| {
+            let result = report.first_failure().map_or(LabResult::Passed, |(test, failure)| {
                 LabResult::Failed {
                     reason: failure.describe(&step.tests()[test], language),
                     passed: report.count(TestStatus::Passed),
@@ -134,7 +134,8 @@ fn outcome(job: &LabJob, state: &JobState, language: Language) -> Option<LabResu
                         .filter(|it| it.is_unchecked)
                         .count(),
                 }
-            }))
+            });
+            Some(result.with_note(report.not_reached_note(step, language)))
         }
         _ => None,
     }

@@ -29,7 +29,7 @@ fn invariant_new_requests(nodes, event) {
         let handler = if event.type == "arrive" { "on_request" } else { "on_message" };
         this[key] = #{ node: i, request: request, holders: [i], time: event.time, handler: handler };
         // From step 3 on, a timer may send the request instead.
-        let must_send = (event.type == "arrive" || STEP > 1) && event.timers_changed.is_empty();
+        let must_send = STEP < 3 && (event.type == "arrive" || STEP > 1) && event.timers_changed.is_empty();
         for peer in 0..node_count() {
             if peer == i || peer == event.from || event.messages_sent.some(|sent| peer in sent.to) { continue; }
             if must_send {

@@ -4,11 +4,14 @@ fn invariant_retransmission(nodes, event) {
     if event.type == "receive" && event.msg.type == "Ack" && event.msg.request in requests() {
         this[`${event.node} ${event.from} ${event.msg.request.id}`] = true;
     }
-    if event.type != "timer" { return; }
+    if event.type !in ["arrive", "receive", "timer"] { return; }
     for sent in event.messages_sent {
-        // A message with other fields may carry new information.
-        if sent.msg.type != "Data" || sent.msg.len() != 2 || sent.msg.request !in requests() { continue; }
+        if sent.msg.type != "Data" || sent.msg.request !in requests() { continue; }
         let id = sent.msg.request.id;
+        let first = `first ${event.node} ${id}`;
+        if first !in this { this[first] = sent.msg; }
+        // If an extra field has changed, the message may carry new information.
+        if event.type != "timer" || sent.msg.len() > 2 && sent.msg != this[first] { continue; }
         for peer in sent.to {
             if `${event.node} ${peer} ${id}` !in this { continue; }
             return #{

@@ -66,12 +66,19 @@ fn invariant_promises_kept(nodes, event) {
     let ballot = event.msg.ballot;
     let earlier = this[who] ?? event.msg;
     if ballot < earlier.ballot {
+        for key in event.msg.keys() {
+            if event.msg[key] != false || earlier[key] == false { continue; }
+            return #{
+                en: `Lab convention: Node ${who} sent ${kind} with ${key}: false for the outdated ballot ${ballot}. The tests count every ${kind} as consent. To reject a ballot, send nothing or use another message type.`,
+                zh: `实验约定：${who} 为过时的编号 ${ballot} 发送了带有 ${key}: false 的 ${kind}。测试把每条 ${kind} 都视为同意。要拒绝提案，请不作响应，或使用其他消息类型。`,
+            };
+        }
         return #{
             en: `Node ${who} sent ${kind} for ballot ${ballot} after it had sent ${earlier.type} for ballot ${earlier.ballot}.`,
             zh: `${who} 已经为编号 ${earlier.ballot} 发送过 ${earlier.type}，之后又为编号 ${ballot} 发送了 ${kind}。`,
         };
     }
-    this[who] = #{ type: kind, ballot: ballot };
+    this[who] = event.msg;
 }
 
 /// A proposer sends Accept only after a majority of the acceptors has promised its ballot.

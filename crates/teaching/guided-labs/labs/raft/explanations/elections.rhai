@@ -34,7 +34,7 @@ fn invariant_election_start(nodes, event) {
             node: i,
         };
     }
-    if term == before && msg?.type == "RequestVote" && msg.keys().all(|key| key in ["type", "term", "last_log_index", "last_log_term"]) {
+    if term == before && msg?.type == "RequestVote" && !is_pre_vote(msg) {
         return #{
             en: `Node ${name(i)} sent RequestVote after a timeout, but did not increment this.disk.term.`,
             zh: `${name(i)} 超时后发送了 RequestVote，却没有增加 this.disk.term。`,

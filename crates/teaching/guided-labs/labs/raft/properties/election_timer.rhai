@@ -92,13 +92,11 @@ fn missed_restart(i, missed) {
     }
 }
 
-// True if the rules of the lab apply to a message. A vote message with other fields may be a pre-vote.
+// True if the rules of the lab apply to a message.
 fn is_lab_message(msg) {
     type_of(msg.term) == "i64" && switch msg.type {
         "AppendEntries" | "AppendEntriesReply" => true,
-        "RequestVote" => msg.len() == 2 || msg.len() == 4 && ("last_log_index" in msg && "last_log_term" in msg
-            || msg.values().filter(|value| type_of(value) == "i64").len() == 3),
-        "RequestVoteReply" => msg.len() == 3 && "granted" in msg,
+        "RequestVote" | "RequestVoteReply" => !is_pre_vote(msg),
         _ => false,
     }
 }

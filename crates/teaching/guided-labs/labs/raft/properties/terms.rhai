@@ -19,3 +19,8 @@ fn invariant_monotonic_terms(nodes) {
         this[who] = term;
     }
 }
+
+// True if a vote message has the flag of a pre-vote. The tests adapt this to the solution's flag.
+fn is_pre_vote(msg) {
+    msg.keys().some(|key| key != "granted" && msg[key] == true)
+}

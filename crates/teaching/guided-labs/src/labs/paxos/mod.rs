@@ -8,8 +8,10 @@
 mod ballots;
 mod names;
 
-use quorate_core::{NodeId, phrase};
+use quorate_core::{AnyProtocol, NodeId, phrase};
+use quorate_simulator::Action;
 
+use crate::cues::Goal;
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
 use crate::schedule::Schedule;
 use crate::test::Test;
@@ -35,6 +37,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &["Prepare", "Promise", "Accept", "Accepted", "Decided"],
     timers: &[],
     find_names: Some(names::find),
+    goal_of,
     deadline: 8000,
     // In the earlier steps, all clients must propose the same value.
     first_nemesis_step: 3,
@@ -186,7 +189,8 @@ const RETRIES: StepDefinition = StepDefinition {
     local_properties: &[],
     tests: &[
         Test::new("proposers", phrase!("Several proposers"), 15, concurrent_proposals),
-        Test::new("loss", phrase!("Lost messages"), 20, loss),
+        Test::new("loss", phrase!("Lost messages"), 20, loss)
+            .with_further_runs(6, old_acceptance_during_retry),
         Test::new(
             "rival-crashes",
             phrase!("A competing proposer crashes"),
@@ -201,6 +205,11 @@ const RETRIES: StepDefinition = StepDefinition {
             .with_properties(RETRY_RULES),
     ],
 };
+
+fn goal_of(action: &Action, _: &dyn AnyProtocol) -> Option<Goal> {
+    matches!(action, Action::Request { to: Some(_), .. } | Action::RequestVia { .. })
+        .then_some(Goal::Ballot)
+}
 
 fn one_request(schedule: &mut Schedule) {
     let [a, _, _] = schedule.cluster();
@@ -414,6 +423,17 @@ fn loss(schedule: &mut Schedule) {
     let end = schedule.random_in(150..1000);
     schedule.add(format!("10 drop every {a}{b}{c}-{a}{b}{c} {lost_kind}; {end} clear"));
     schedule.add(format!("10 X {a} S1"));
+}
+
+/// The first `Accepted` from `b` arrives during a ballot that the proposer's own timer started.
+fn old_acceptance_during_retry(schedule: &mut Schedule) {
+    let [a, b, c, d, e] = schedule.cluster();
+    let delay = schedule.cycle(&[700, 500, 900]);
+    schedule.add(format!("10 drop next {a}-{c} accept"));
+    schedule.add(format!("10 hold next {b}-{a} accepted {delay}"));
+    schedule.add(format!("10 X {a} S7"));
+    schedule
+        .add(format!("10 drop every {a}-{d}{e} accept; 180 drop every {a}-{b} accept; 1200 clear"));
 }
 
 /// Node `b` preempts node `a` with a higher ballot, and crashes before completing that ballot.

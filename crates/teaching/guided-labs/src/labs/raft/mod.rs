@@ -8,11 +8,16 @@
 
 mod long_logs;
 mod names;
+mod pre_vote;
 mod rules;
+mod stars;
 mod terms;
 
-use quorate_core::{NodeId, phrase};
+use quorate_core::{AnyProtocol, NodeId, phrase};
+use quorate_custom_protocol::timer_and_message_names;
+use quorate_simulator::Action;
 
+use crate::cues::Goal;
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
 use crate::schedule::Schedule;
 use crate::test::Test;
@@ -56,6 +61,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"],
     timers: &["election", "heartbeat"],
     find_names: Some(names::find),
+    goal_of,
     deadline: 8000,
     first_nemesis_step: 1,
     explanations: &[
@@ -244,7 +250,8 @@ const COMMITMENT: StepDefinition = StepDefinition {
             terms::divergent_logs,
         )
         .with_lookahead(LOOKAHEAD)
-        .with_variations(50),
+        .with_variations(50)
+        .with_further_runs(1, stars::figure_8),
         Test::new(
             "leads-twice",
             phrase!("A node becomes leader twice"),
@@ -252,7 +259,8 @@ const COMMITMENT: StepDefinition = StepDefinition {
             terms::repeated_leadership,
         )
         .with_lookahead(LOOKAHEAD)
-        .with_variations(16),
+        .with_variations(16)
+        .with_further_runs(1, stars::leads_twice),
         Test::new(
             "after-commit",
             phrase!("Elections right after a commit"),
@@ -260,7 +268,8 @@ const COMMITMENT: StepDefinition = StepDefinition {
             terms::elections_after_commit,
         )
         .with_lookahead(LOOKAHEAD)
-        .with_variations(40),
+        .with_variations(40)
+        .with_further_runs(1, stars::longer_log),
         Test::new("short-terms", phrase!("Frequent leader changes"), 20, terms::random_terms)
             .with_lookahead(LOOKAHEAD)
             .with_variations(150),
@@ -353,6 +362,19 @@ const STORE: StepDefinition = StepDefinition {
         .with_variations(0),
     ],
 };
+
+fn goal_of(action: &Action, protocol: &dyn AnyProtocol) -> Option<Goal> {
+    let Action::Fire { node, timer } = action else { return None };
+    if node.is_client() {
+        return None;
+    }
+    let (timers, _) = timer_and_message_names(protocol);
+    match timers.get(usize::from(timer.kind))?.as_str() {
+        "election" => Some(Goal::Election),
+        "heartbeat" => Some(Goal::Heartbeat),
+        _ => None,
+    }
+}
 
 /// Creates a cluster in which the first node becomes the leader of term 1 within 50 ms.
 fn cluster_with_leader<const N: usize>(schedule: &mut Schedule) -> [NodeId; N] {

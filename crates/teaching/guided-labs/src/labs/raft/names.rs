@@ -2,7 +2,7 @@
 
 use quorate_custom_protocol::ScriptValue;
 
-use super::LAB;
+use super::{LAB, pre_vote};
 use crate::names::{Name, Names};
 use crate::probe::{Message, Probe};
 
@@ -25,7 +25,11 @@ pub(super) fn find(probe: &mut Probe, step: usize) -> Names {
             _ => names.require(Name::Timer(ELECTION)),
         }
     }
-    let Some(leader) = probe.world().leader().filter(|_| step >= 3) else { return names };
+    let Some(leader) = probe.world().leader() else { return names };
+    names.pre_vote = pre_vote::condition(probe);
+    if step < 3 {
+        return names;
+    }
     let victory = probe.world().events();
     if step >= 4 {
         probe.request(leader);
