@@ -9,7 +9,7 @@ use quorate_simulator::Action;
 
 const UNKNOWN_NAME: &str = include_str!("../labs/unknown_name.rhai");
 /// How Raft's checker recognizes a pre-vote if the probe saw no complete election.
-const ANY_FLAG: &str = r#"msg.keys().some(|key| key != "granted" && msg[key] == true)"#;
+const ANY_FLAG: &str = r#"true in (msg + #{ "granted": false }).values()"#;
 /// The variables and fields through which a checker reads a timer or a message's field.
 const OWNERS: [&str; 4] = ["msg", "response", "timers", "timers_changed"];
 /// A property is called for each event type that it mentions, so these cannot be substituted. The

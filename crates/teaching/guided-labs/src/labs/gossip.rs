@@ -80,7 +80,8 @@ const ANTI_ENTROPY: StepDefinition = StepDefinition {
             .with_variations(4)
             .with_further_runs(2, |schedule| schedule.stretch(missed_delete, 12)),
         Test::new("long-partition", phrase!("A long partition"), 1, long_partition)
-            .with_variations(0),
+            .with_variations(0)
+            .with_further_runs(1, longer_partition),
         Test::new("random", phrase!("Random faults"), 9, random_faults).repeated(),
         Test::new("messages", phrase!("The message budget in a large cluster"), 1, large_cluster)
             .with_properties(MESSAGE_BUDGET),
@@ -102,7 +103,8 @@ const DIGESTS: StepDefinition = StepDefinition {
             .with_properties(COPY_BUDGET),
         Test::new("copies", phrase!("Only missing writes are sent"), 1, many_missed_writes)
             .with_properties(COPY_BUDGET),
-        Test::new("missed-key", phrase!("A node misses an earlier write"), 12, missed_key),
+        Test::new("missed-key", phrase!("A node misses an earlier write"), 12, missed_key)
+            .with_further_runs(4, overwrite_after_repair),
         Test::new("orphan", phrase!("A crashed node's earlier write is lost"), 8, orphaned_write),
         Test::new("partition", phrase!("A partition heals"), 14, partition),
         Test::new("random", phrase!("Random faults"), 10, random_faults).with_variations(20),
@@ -239,6 +241,12 @@ fn long_partition(schedule: &mut Schedule) {
     schedule.add(format!("950 X {a} D"));
 }
 
+/// The deadline leaves room for exponential backoff.
+fn longer_partition(schedule: &mut Schedule) {
+    schedule.stretch(long_partition, 2);
+    schedule.extend_deadline(11_000);
+}
+
 fn random_faults(schedule: &mut Schedule) {
     let nodes = schedule.cluster_of(&[3, 4, 5]);
     send_random_writes(schedule, 30);
@@ -281,6 +289,16 @@ fn missed_key(schedule: &mut Schedule) {
     write_missed_by(schedule, 10, a, "S1", &[c]);
     let second = schedule.cycle(&[a, b]);
     schedule.add(format!("80 Y {second} S2 y"));
+}
+
+/// Three nodes overwrite a write that reached them only by anti-entropy.
+fn overwrite_after_repair(schedule: &mut Schedule) {
+    let [a, b, c, d] = schedule.cluster();
+    write_missed_by(schedule, 10, a, "S1", &[b, c, d]);
+    schedule.add(format!("10 Y {a} S2"));
+    for (client, node, value) in [("X", b, 3), ("Y", c, 4), ("Z", d, 5)] {
+        schedule.add(format!("900 {client} {node} S{value}"));
+    }
 }
 
 /// The second write survives its origin, but the first does not, so the gap is never filled.

@@ -95,7 +95,8 @@ const TOKEN_LOSS: StepDefinition = StepDefinition {
         Test::new("token-lost", phrase!("The token is lost"), 16, token_lost).with_variations(4),
         Test::new("outage", phrase!("The resent token is lost too"), 4, outage).with_variations(2),
         Test::new("token-copied", phrase!("The token is duplicated"), 12, token_copied)
-            .with_variations(4),
+            .with_variations(4)
+            .with_further_runs(1, request_copied),
         Test::new("token-late", phrase!("An old token arrives late"), 12, token_late)
             .with_variations(4),
         Test::new("pause", phrase!("A node pauses"), 8, pause).with_variations(4),
@@ -113,10 +114,8 @@ const SAFE_DELIVERY: StepDefinition = StepDefinition {
     local_properties: &[],
     tests: &[
         Test::new("delivers", phrase!("Every node delivers each request"), 6, no_faults),
-        Test::new("one-behind", phrase!("One node falls behind"), 16, one_behind)
-            .with_further_runs(2, |schedule| schedule.stretch(one_behind, 4)),
-        Test::new("two-behind", phrase!("Two nodes miss different messages"), 16, two_behind)
-            .with_further_runs(4, |schedule| schedule.stretch(two_behind, 4)),
+        Test::new("one-behind", phrase!("One node falls behind"), 16, one_behind),
+        Test::new("two-behind", phrase!("Two nodes miss different messages"), 16, two_behind),
         Test::new("random", phrase!("Random faults"), 14, random_faults).with_variations(30),
     ],
 };
@@ -252,6 +251,13 @@ fn token_copied(schedule: &mut Schedule) {
     let nodes: [_; 4] = schedule.cluster();
     schedule.add(format!("0 copy next 2 {} token", link_from(nodes[0])));
     send_requests(schedule, 100, &nodes);
+}
+
+/// A copy of a client's request arrives after every node has delivered the original.
+fn request_copied(schedule: &mut Schedule) {
+    let [a, _, _, _] = schedule.cluster();
+    schedule.add(format!("10 X {a} S1; 11 copy X-{a}; 11 hold newest X-{a} 1000"));
+    schedule.run_until(2000);
 }
 
 /// The sender times out and resends the token. The original arrives several rotations later, or

@@ -67,7 +67,11 @@ fn further_runs_catch_designs_that_the_first_schedule_misses() {
         ("raft/5", "divergent-logs", "raft-sticky-leader", "raft-sticky-figure-8"),
         ("raft/5", "leads-twice", "raft-sticky-leader", "raft-sticky-old-append-reply"),
         ("raft/5", "after-commit", "raft-sticky-leader", "raft-sticky-vote-term-or-length"),
-        ("paxos/5", "loss", "paxos-queue", "paxos-queue-old-accepted"),
+        ("raft/2", "voter-restarts", "raft-no-op", "raft-vote-saved-only-with-term"),
+        ("raft/6", "stale-read", "raft-read-index", "raft-read-index-shared-round"),
+        ("token-ring/3", "token-copied", "token-ring-slow", "token-ring-forgets-delivered"),
+        ("gossip/3", "missed-key", "gossip-no-mail", "gossip-repair-keeps-clock"),
+        ("gossip/2", "long-partition", "gossip-no-mail", "gossip-certificate-expires"),
         ("gossip/1", "clocks", "gossip-no-mail", "gossip-no-mail-wall-clock"),
         ("gossip/1", "overwrite", "gossip-no-mail", "gossip-no-mail-own-counter"),
     ] {
@@ -96,4 +100,27 @@ fn broadcast_from_a_timer_must_also_be_relayed() {
     let report = run("broadcast/3", "2/sender-crashes", FURTHER_SEED, code);
     let (_, failure) = report.first_failure().expect("only one node receives the request");
     assert_ne!(failure.original.property, "NewRequests", "sending later is not the mistake");
+}
+
+#[test]
+fn old_acceptance_arrives_during_the_proposers_own_retry() {
+    let report =
+        run("paxos/5", "loss", FURTHER_SEED + 1, &variant_code("paxos-queue-old-accepted"));
+    assert_eq!(
+        report.first_failure().expect("a decision without a majority").1.property,
+        "SingleValue"
+    );
+}
+
+#[test]
+fn gossip_inbox_is_not_blamed_for_another_mistake() {
+    let patch = [
+        ("{ this.merge(entry); }", r#"{ this.inbox.push(entry); set_timer("merge", 10); }"#),
+        ("fn on_start() {", "fn on_start() { this.inbox = [];"),
+        ("this.clock + 1", "now()"),
+    ];
+    let code = patched_solution(step("gossip/1"), &patch)
+        + "fn on_timer(name) { for entry in this.inbox { this.merge(entry); } }";
+    let report = run("gossip/1", "clocks", 1, &code);
+    assert_eq!(report.first_failure().expect("a lost write").1.original.property, "LastWriterWins");
 }

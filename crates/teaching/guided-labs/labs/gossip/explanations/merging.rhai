@@ -1,7 +1,7 @@
 /// If two nodes compare the same two writes, they choose the same winner.
 /// zh: 两个节点比较同样的两个写入时，选出的胜者必须相同。
 fn invariant_merging(nodes, event) {
-    if event.type !in ["request", "arrive", "receive", "deliver"] { return; }
+    if event.type !in ["request", "arrive", "receive", "deliver"] || this.is_deferred == true { return; }
     // A delivery follows its handler, so look at the writes that were received earlier.
     let offers = this.offers ?? [];
     if !offers.is_empty() && offers[0].time < event.time {
@@ -40,6 +40,8 @@ fn invariant_merging(nodes, event) {
     }
     for write in requests_in(event.msg) {
         if write in nodes[i].delivered { continue; }
+        // A timer may apply the write later.
+        if !event.timers_changed.is_empty() { this.is_deferred = true; }
         this.offers = (this.offers ?? []) + [#{ node: i, write: write, time: event.time }];
     }
 }

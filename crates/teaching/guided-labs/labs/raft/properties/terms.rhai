@@ -22,5 +22,5 @@ fn invariant_monotonic_terms(nodes) {
 
 // True if a vote message has the flag of a pre-vote. The tests adapt this to the solution's flag.
 fn is_pre_vote(msg) {
-    msg.keys().some(|key| key != "granted" && msg[key] == true)
+    true in (msg + #{ "granted": false }).values()
 }

@@ -124,7 +124,8 @@ const VOTING: StepDefinition = StepDefinition {
             10,
             delayed_vote_request,
         ),
-        Test::new("voter-restarts", phrase!("A voter restarts"), 10, voter_restarts),
+        Test::new("voter-restarts", phrase!("A voter restarts"), 10, voter_restarts)
+            .with_further_runs(1, rules::vote_in_known_term),
         Test::new("random", phrase!("Random faults"), 25, random_elections).repeated(),
         Test::new("rivals", phrase!("Two candidates in one term"), 20, rival_candidates)
             .with_variations(40),
@@ -326,7 +327,8 @@ const STORE: StepDefinition = StepDefinition {
             15,
             late_duplicate_request,
         ),
-        Test::new("stale-read", phrase!("A read reaches an old leader"), 15, read_at_old_leader),
+        Test::new("stale-read", phrase!("A read reaches an old leader"), 15, read_at_old_leader)
+            .with_further_runs(2, rules::read_during_confirmation),
         Test::new("all-restart", phrase!("All nodes restart"), 10, read_after_restart),
         Test::new("random", phrase!("Random faults"), 20, random_faults),
         Test::new(

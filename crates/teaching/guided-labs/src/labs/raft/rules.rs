@@ -117,3 +117,32 @@ pub(super) fn shorter_log_wins(schedule: &mut Schedule) {
     schedule.add(format!("310 fire {c} election"));
     schedule.add(format!("400 ask Y {c} S3"));
 }
+
+/// Node `c` learns of term 2 from a rejection, so its vote for `a` is a separate write. It restarts
+/// before the request from `b` arrives.
+pub(super) fn vote_in_known_term(schedule: &mut Schedule) {
+    let [a, b, c] = schedule.cluster();
+    schedule.add(format!("0 cut {a}-{b}; 250 heal"));
+    schedule.add(format!("0 block {a}{b}-{c}; 35 heal {a}{b}-{c}"));
+    for (node, delay) in [(a, 80), (b, 160)] {
+        schedule.add(format!("10 fire {node} election"));
+        schedule
+            .add(format!("40 hold next {node}-{c} request-vote {delay}; 40 fire {node} election"));
+    }
+    schedule.add(format!("50 fire {c} election"));
+    schedule.add(format!("145 crash {c}; 150 start {c}"));
+}
+
+/// The replies that confirm one read are delayed until a new leader has committed a write, and a
+/// second read has reached the old leader.
+pub(super) fn read_during_confirmation(schedule: &mut Schedule) {
+    let [a, b, c] = cluster_with_leader(schedule);
+    schedule.use_fast_network();
+    schedule.add(format!("30 X {a} S1"));
+    schedule.delay_messages(60..80, (&[b, c], &[a]), "append-entries-reply", 110);
+    schedule.add(format!("60 X {a} G"));
+    schedule.add(format!("80 drop every {b}{c}-{a}; 220 clear {b}{c}-{a}"));
+    schedule.add(format!("80 fire {b} election"));
+    schedule.add(format!("110 Y {b} S2"));
+    schedule.add(format!("150 Z {a} G"));
+}
