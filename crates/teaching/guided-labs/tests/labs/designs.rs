@@ -91,7 +91,9 @@ fn broadcast_from_a_timer_must_also_be_relayed() {
         fn on_start() { this.seen = []; this.queue = []; set_timer("send", 150); }
         fn on_request(request) { this.queue.push(request); this.learn(request); }
         fn on_message(from, msg) { this.learn(msg.request); }
-        fn learn(request) { if request !in this.seen { this.seen.push(request); deliver(request); } }
+        fn learn(request) {
+            if request !in this.seen { this.seen.push(request); deliver(request); }
+        }
         fn on_timer(name) {
             for request in this.queue { broadcast(#{ type: "Data", request: request }); }
             this.queue = [];
