@@ -2,6 +2,7 @@
 
 mod assignments;
 mod decisions;
+mod ignored_settings;
 mod manual;
 mod oracle;
 mod pseudo_language;

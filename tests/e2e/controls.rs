@@ -93,6 +93,15 @@ fn counterexample_fits_a_phone() {
 }
 
 #[test]
+fn a_setting_without_an_effect_says_why() {
+    let page = open("1.swim.n3.ttcp.Plifeguard-0~10.end");
+    page.tab("Settings");
+    page.wait_for_text("for a lossy network, set the transport to datagram");
+    page.wait_for_text("this protocol stores nothing on disk");
+    page.wait_for_text("No effect while “Lifeguard (local health awareness)” is off.");
+}
+
+#[test]
 fn conflicting_setting_stays_in_its_field_with_an_error() {
     let page = open(IDLE_CLUSTER);
     page.tab("Settings");

@@ -23,6 +23,9 @@ pub(crate) struct NumberFieldProps {
     /// An error from the parent component, if it rejected an in-range value.
     #[prop_or_default]
     pub(crate) rejection: Option<String>,
+    /// A remark below the field, which an error replaces.
+    #[prop_or_default]
+    pub(crate) note: Option<String>,
     /// Called with a new valid value.
     pub(crate) onchange: Callback<u64>,
 }
@@ -53,7 +56,8 @@ pub(crate) fn NumberField(props: &NumberFieldProps) -> Html {
     .render(use_app().language());
     html! {
         <ValidatedField label={props.label} value={props.value.to_string()} unit={props.unit}
-            numeric={true} {is_valid} {error} rejection={props.rejection.clone()} {onchange} />
+            numeric={true} {is_valid} {error} rejection={props.rejection.clone()}
+            note={props.note.clone()} {onchange} />
     }
 }
 
@@ -75,6 +79,9 @@ pub(crate) struct ValidatedFieldProps {
     /// An error from the parent component, if it rejected a well-formed value.
     #[prop_or_default]
     pub(crate) rejection: Option<String>,
+    /// A remark below the field, which an error replaces.
+    #[prop_or_default]
+    pub(crate) note: Option<String>,
     /// Called with a new valid value.
     pub(crate) onchange: Callback<String>,
 }
@@ -145,6 +152,8 @@ pub(crate) fn ValidatedField(props: &ValidatedFieldProps) -> Html {
             </span>
             if let Some(error) = error {
                 <span class="note is-error" role="alert">{ error }</span>
+            } else if let Some(note) = &props.note {
+                <small class="note">{ note }</small>
             }
         </label>
     }

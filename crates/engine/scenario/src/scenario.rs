@@ -1,7 +1,7 @@
 //! The [`Scenario`] type and its decoder.
 
 use quorate_core::{AnyProtocol, CompactSort, Text, text};
-use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, NetworkChange, Record, Run, ScheduledAction, Setup, Timestamp};
 
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
@@ -158,7 +158,7 @@ impl Scenario {
             }
             _ => None,
         });
-        let mut warnings = Vec::<ParseWarning>::new();
+        let mut warnings = Vec::from_iter(self.warning_for_network());
         for request in [None].into_iter().chain(requests) {
             let text = protocol.input_warning(request.map(|it| it.1), parameters, (*nodes).into());
             if let Some(text) = text.filter(|text| warnings.iter().all(|it| it.text != *text)) {
@@ -167,6 +167,30 @@ impl Scenario {
             }
         }
         warnings
+    }
+
+    /// Returns a warning about the first network setting that the transport ignores throughout.
+    fn warning_for_network(&self) -> Option<ParseWarning> {
+        let network = self.setup.network;
+        let warning = |change, found: &dyn Fn() -> String| {
+            let text = network.ignored_change_reason(change)?;
+            Some(ParseWarning { position: Position::EntireInput, text, found: found() })
+        };
+        let protocol = || self.setup.protocol.meta().id.to_owned();
+        let mut first = warning(NetworkChange::Loss(network.loss), &protocol)
+            .or_else(|| warning(NetworkChange::Duplication(network.duplication), &protocol));
+        for scheduled in &self.actions {
+            match scheduled.action {
+                Action::SetNetwork(NetworkChange::Transport(new)) if !new.is_stream() => {
+                    return None;
+                }
+                Action::SetNetwork(change) if first.is_none() => {
+                    first = warning(change, &|| self.quote(scheduled));
+                }
+                _ => {}
+            }
+        }
+        first
     }
 
     fn quote(&self, ScheduledAction { at, action }: &ScheduledAction) -> String {

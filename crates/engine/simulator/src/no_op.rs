@@ -135,7 +135,10 @@ impl World {
             Action::LinkLoss { loss: Some(_), .. }
                 if self.kernel.setup.network.transport.is_stream() =>
             {
-                Some(text!("The stream transport does not lose messages at random"))
+                Some(text!(
+                    "Loss and duplication rates do not apply to TCP or streams (for a lossy \
+                     network, set the transport to datagram)"
+                ))
             }
             Action::LinkLoss { left, right, one_way, loss } => {
                 let matches = |from, to| {
@@ -209,7 +212,8 @@ impl World {
         }
     }
 
-    /// Returns a reason if the action would leave a setting at its current value.
+    /// Returns a reason if the action would leave a setting at its current value, or change one
+    /// that the transport ignores.
     fn unchanged_reason(&self, action: &Action) -> Option<Text> {
         let host = |node: &NodeId| self.nodes.host(*node);
         let is_same = match action {
@@ -251,7 +255,10 @@ impl World {
             Action::SetNetwork(change) => {
                 let mut network = self.kernel.setup.network;
                 network.change(*change);
-                network == self.kernel.setup.network
+                if network != self.kernel.setup.network {
+                    return network.ignored_change_reason(*change);
+                }
+                true
             }
             _ => false,
         };

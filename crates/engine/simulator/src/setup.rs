@@ -3,7 +3,7 @@
 use std::fmt;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{AnyProtocol, Bugs, Parameters, Ratio, StableHash, Tick, Transport};
+use quorate_core::{AnyProtocol, Bugs, Parameters, Ratio, StableHash, Text, Tick, Transport, text};
 
 use crate::action::NetworkChange;
 
@@ -175,6 +175,26 @@ impl Network {
     #[must_use]
     pub const fn is_ordered(&self) -> bool {
         self.fifo || self.transport.is_stream()
+    }
+
+    /// Explains why the transport ignores a change. The new value is stored anyway, and applies
+    /// once the transport changes.
+    #[must_use]
+    pub fn ignored_change_reason(&self, change: NetworkChange) -> Option<Text> {
+        match change {
+            _ if !self.transport.is_stream() => None,
+            NetworkChange::Loss(rate) | NetworkChange::Duplication(rate) if rate.numerator > 0 => {
+                Some(text!(
+                    "Loss and duplication rates do not apply to TCP or streams (for a lossy \
+                     network, set the transport to datagram)"
+                ))
+            }
+            NetworkChange::Fifo(false) => Some(text!(
+                "TCP and streams always deliver in order (to reorder messages, set the transport \
+                 to datagram)"
+            )),
+            _ => None,
+        }
     }
 
     /// Applies a change to one setting.

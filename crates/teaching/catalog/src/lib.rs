@@ -12,6 +12,7 @@ mod exercises;
 mod families;
 mod incidents;
 mod input_help;
+mod parameter_notes;
 mod place;
 mod site_map;
 mod sketch;
@@ -39,6 +40,7 @@ pub use incidents::{
     VerificationStatus, incident, incidents,
 };
 pub use input_help::InputHelp;
+pub use parameter_notes::{ignored_parameter_reason, parameter_note};
 pub use place::Place;
 pub use quorate_builtin_lessons::{
     CatalogExample, EXAMPLES, Listing, TextFile, example, examples_of,

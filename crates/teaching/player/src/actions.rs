@@ -39,7 +39,15 @@ impl Player {
         let reason = |side| {
             let mut record = Record::new(Detail::All);
             self.session(side).timeline.run_from_now().apply_action(action.clone(), &mut record);
-            record.events.iter().rev().find_map(|event| event.rejection)
+            let reason = record.events.iter().rev().find_map(|event| event.rejection);
+            // A host page may set a loss rate first, and then the transport that uses it.
+            if let Action::SetNetwork(change) = action
+                && reason
+                    == self.session(side).world().setup().network.ignored_change_reason(*change)
+            {
+                return None;
+            }
+            reason
         };
         if self.is_shared(side, action) && reason(side.other()).is_none() {
             return None;
@@ -200,6 +208,14 @@ mod tests {
             player.command(Command::Act(vec![crash(node)]));
             assert_eq!(player.scenario().actions.len(), ACTIONS_MAX);
         }
+    }
+
+    #[test]
+    fn a_loss_rate_can_be_set_before_the_transport_that_uses_it() {
+        let id = quorate_catalog::DEFAULT_PROTOCOL.meta().id;
+        let player = open(&format!("{id} transport=tcp\n2 end"));
+        let action = player.parse_action("net loss 100", Language::English).expect("an action");
+        assert_eq!(player.no_effect_reason(RunSide::First, &action), None);
     }
 
     #[test]

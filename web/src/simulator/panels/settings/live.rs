@@ -72,19 +72,33 @@ fn network(sim: &SimulatorContext, setup: &Setup) -> Option<Html> {
         rate(phrase!("Duplication rate"), network.duplication, NetworkChange::Duplication);
     let (has_rates, has_ordering) =
         (loss.is_some() || duplication.is_some(), allows(NetworkChange::Fifo(true)));
+    let ignored = |change| {
+        let reason = network.ignored_change_reason(change)?.render(sim.language());
+        Some(html! { <p class="note">{ tr!(sim, "{reason}.") }</p> })
+    };
     (latency.is_some() || has_rates || has_ordering).then(|| {
         html! {
             <fieldset>
                 <legend>{ tr!(sim, "Network") }</legend>
+                if setup.is_manual {
+                    <p class="note">
+                        { tr!(
+                            sim,
+                            "Latency, loss and duplication do not apply while delivery is manual.",
+                        ) }
+                    </p>
+                }
                 { latency }
                 if has_rates {
                     <div class="pair">{ loss }{ duplication }</div>
+                    { ignored(NetworkChange::Loss(Ratio::new(1, PER_MILLE))) }
                 }
                 if has_ordering {
                     <Switch
                         label={tr!(sim, "In-order delivery on each link (FIFO)")}
                         on={network.fifo}
                         onchange={set_network(sim, NetworkChange::Fifo)} />
+                    { ignored(NetworkChange::Fifo(false)) }
                     { transport(sim, setup) }
                 }
             </fieldset>

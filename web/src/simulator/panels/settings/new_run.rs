@@ -136,9 +136,7 @@ pub(crate) fn NewRunForm() -> Html {
                     { disk_and_workload(&sim, &setup, &handle) }
                     { timer_accuracy(&sim, &setup, &handle) }
                     { seed(&sim, &setup, &handle) }
-                    <Switch label={tr!(sim, "Start with manual delivery")}
-                        on={scenario.setup.is_manual}
-                        onchange={handle.edit(|draft, on| draft.is_manual = Some(on))} />
+                    { manual_delivery(&sim, &scenario.setup, &handle) }
                     if can_replay {
                         <Switch label={repeat} on={replays_actions}
                             onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
@@ -227,6 +225,14 @@ fn disk_and_workload(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<
     let offers_requests = setup.protocol.offers_requests();
     let offers_workload = current.workload > 0 && (offers_requests || setup.clients > 0)
         || offers_requests && setup.protocol.meta().service != Service::SingleDecision;
+    let workload_note = if setup.clients == 0 {
+        tr!(sim, "No effect without clients.")
+    } else {
+        tr!(sim, "0: no automatic requests")
+    };
+    let keys_note = (setup.workload == 0 || setup.clients == 0)
+        .then(|| tr!(sim, "Applies only to automatic requests.").to_owned());
+    let has_durable_state = !setup.protocol.spawn().image().is::<()>();
     let set_keys = draft.edit(|draft, keys: u64| draft.keys = Some(keys));
     let set_workload = draft.edit(|draft, interval: Tick| draft.request_interval = Some(interval));
     html! {
@@ -235,13 +241,18 @@ fn disk_and_workload(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<
                 { field(phrase!("Minimum disk latency"), min, set(with_min)) }
                 { field(phrase!("Maximum disk latency"), max, set(with_max)) }
             </div>
+            if !has_durable_state {
+                <p class="note">
+                    { tr!(sim, "No effect, because this protocol stores nothing on disk.") }
+                </p>
+            }
             if offers_workload {
                 { field(phrase!("Client request interval"), setup.workload, set_workload) }
-                <p class="faint">{ tr!(sim, "0: no automatic requests") }</p>
+                <p class="faint">{ workload_note }</p>
             }
-            if offers_requests {
+            if offers_workload && offers_requests {
                 <NumberField label={tr!(sim, "Number of keys")} value={u64::from(setup.keys)}
-                    range={(1, Key::WORKLOAD.len() as u64)} onchange={set_keys} />
+                    range={(1, Key::WORKLOAD.len() as u64)} note={keys_note} onchange={set_keys} />
             }
         </>
     }
@@ -284,5 +295,24 @@ fn seed(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<Draft>) -> Ht
                 { tr!(sim, "New seed") }
             </button>
         </div>
+    }
+}
+
+fn manual_delivery(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<Draft>) -> Html {
+    html! {
+        <>
+            <Switch label={tr!(sim, "Start with manual delivery")}
+                on={setup.is_manual}
+                onchange={draft.edit(|draft, on| draft.is_manual = Some(on))} />
+            if setup.is_manual {
+                <p class="note">
+                    { tr!(
+                        sim,
+                        "While delivery is manual, disks have no latency, clients send no \
+                         automatic requests, and timers wait for you to fire them.",
+                    ) }
+                </p>
+            }
+        </>
     }
 }

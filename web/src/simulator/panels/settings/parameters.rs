@@ -1,6 +1,7 @@
 //! Input fields for protocol parameters. Some parameters can change at runtime, and others require
 //! a new run.
 
+use quorate_catalog::parameter_note;
 use quorate_core::{NodeId, Parameter, Text, Unit, tr};
 use quorate_player::{Command, Session};
 use quorate_simulator::{Action, Group, Setup};
@@ -117,7 +118,9 @@ pub(super) fn parameters(
                 + it.render(sim.language()).as_str()
         });
         let set = set.reform(move |value| (position, value));
-        field(sim, it.1, setup.parameters.get(position), error, set)
+        let note = parameter_note(setup.protocol.meta(), it.1.id, &setup.parameters);
+        let note = note.map(|note| note.render(sim.language()));
+        field(sim, it.1, setup.parameters.get(position), error, note, set)
     });
     html! { <div class="parameters">{ for fields }</div> }
 }
@@ -127,17 +130,23 @@ fn field(
     parameter: &Parameter,
     value: u32,
     rejection: Option<String>,
+    note: Option<String>,
     set: Callback<u32>,
 ) -> Html {
     let label = sim.tr(parameter.label);
     let (min, max) = (*parameter.range.start(), *parameter.range.end());
-    let note =
-        rejection.as_ref().map(|it| html! { <p class="note is-error" role="alert">{ it }</p> });
+    let remark = html! {
+        if let Some(rejection) = &rejection {
+            <p class="note is-error" role="alert">{ rejection }</p>
+        } else if let Some(note) = &note {
+            <small class="note">{ note }</small>
+        }
+    };
     match parameter.unit {
         Unit::Switch => html! {
             <key={parameter.id}>
                 <Switch {label} on={value > 0} onchange={set.reform(u32::from)} />
-                { note }
+                { remark }
             </>
         },
         Unit::Choice => {
@@ -153,7 +162,7 @@ fn field(
                 <key={parameter.id}>
                     <SelectField {label} options={options.collect::<Vec<_>>()}
                         value={value.to_string()} {onchange} />
-                    { note }
+                    { remark }
                 </>
             }
         }
@@ -162,7 +171,7 @@ fn field(
             let onchange = set.reform(|value: u64| u32::try_from(value).unwrap_or(u32::MAX));
             html! {
                 <NumberField key={parameter.id} {label} value={u64::from(value)}
-                    range={(u64::from(min), u64::from(max))} {rejection}
+                    range={(u64::from(min), u64::from(max))} {rejection} {note}
                     unit={if is_time { tr!(sim, "ms" as settings) } else { "" }} {onchange} />
             }
         }
