@@ -81,17 +81,26 @@ fn graded_tasks_omit_answer_keys_even_for_builtin_quizzes() {
     let quiz = &tasks(&published, "1")[0];
     assert!(quiz.activity.is_none() && quiz.questions.len() == 4);
     assert!(quiz.questions.iter().all(|it| it.key.is_none() && it.run.is_some()));
+    assert!(quiz.questions[2].shows_terms, "the question compares the terms of five logs");
 }
 
 #[test]
-fn an_assigned_quiz_keeps_its_title_and_pauses_before_each_decision() {
+fn an_assigned_quiz_keeps_its_title_and_introduction_and_has_no_pictures() {
     let published = publish("[[item]]\nexercise = 'exercise/totem-decisions'");
     let quiz = &tasks(&published, "1")[0];
     assert_eq!((quiz.title.as_str(), quiz.questions.len()), ("You are the node in Totem", 7));
     let first = &quiz.questions[0];
     assert!(first.key.is_none() && first.question.text.contains("#1 and #3"));
-    let end = first.run.as_ref().and_then(|run| run.end).expect("a paused run");
-    assert_eq!((end.tick, end.index), (350_000, 6));
+    assert!(quiz.text.contains("aru_id names the member"), "{}", quiz.text);
+    assert!(quiz.activity.is_none() && quiz.questions.iter().all(|asked| asked.run.is_none()));
+}
+
+#[test]
+fn an_adapted_quiz_gives_all_points_for_its_questions() {
+    for builtin in exercises().filter(|builtin| builtin.is_quiz()) {
+        let published = publish(&format!("[[item]]\nexercise = '''{}'''", builtin.script(English)));
+        assert!(tasks(&published, "1")[0].activity.is_none(), "{}", builtin.id);
+    }
 }
 
 #[test]

@@ -266,7 +266,12 @@ mod tests {
             text: String::new(),
             points: Points::whole(1),
             activity: None,
-            questions: vec![TaskQuestion { question: question("s"), run: None, key: None }],
+            questions: vec![TaskQuestion {
+                question: question("s"),
+                run: None,
+                shows_terms: false,
+                key: None,
+            }],
         };
         let status = |text: &str| {
             let mut answer = Answer::default();

@@ -83,7 +83,7 @@ pub struct Task {
     pub section: String,
     /// The title.
     pub title: String,
-    /// The teacher's additional instructions.
+    /// The teacher's additional instructions, followed by a built-in quiz's introduction.
     pub text: String,
     /// The maximum score.
     pub points: Points,
@@ -119,6 +119,8 @@ pub struct TaskQuestion {
     pub question: Question,
     /// The scenario to show, paused at its end time.
     pub run: Option<Scenario>,
+    /// True if the picture labels log entries by term, as the built-in quizzes do, not by command.
+    pub shows_terms: bool,
     /// The answer key, or `None` in graded mode.
     pub key: Option<AnswerKey>,
 }
@@ -269,6 +271,7 @@ impl PublishedItem {
         language: Language,
     ) -> Result<Task> {
         let mut questions = self.questions.clone();
+        let mut introduction = String::new();
         let mut delay_note = None;
         let mut load = |scenario: Scenario| {
             let texts = scenario.annotations.iter().map(|it| it.text.as_str());
@@ -293,6 +296,14 @@ impl PublishedItem {
             Some(PublishedActivity::Builtin { id, .. }) => {
                 let material = catalog.library.builtin(id, language)?;
                 questions = embedded_questions(&material, mode);
+                if material.follows_run() {
+                    introduction = material.lesson.summary.to_string();
+                    // Each question states its facts. Without the step's panels, a picture of the
+                    // moment before the decision can seem to contradict the answer.
+                    for published in &mut questions {
+                        published.question.run.clear();
+                    }
+                }
                 if material.exercise.is_some() {
                     load(inline_scenario(&material))?
                 } else {
@@ -300,12 +311,14 @@ impl PublishedItem {
                 }
             }
         };
+        let shows_terms = matches!(self.activity, Some(PublishedActivity::Builtin { .. }));
         let questions = questions.into_iter().map(|PublishedQuestion { question, key }| {
             let run = (!question.run.is_empty()).then(|| catalog.scenario(&question.run));
-            Ok(TaskQuestion { run: run.transpose()?, question, key })
+            Ok(TaskQuestion { run: run.transpose()?, shows_terms, question, key })
         });
         let rename = |text: &str| variant.map_or_else(|| text.to_owned(), |it| it.rename(text));
-        let paragraphs = [rename(&self.text)].into_iter().filter(|it| !it.is_empty());
+        let paragraphs =
+            [rename(&self.text), introduction].into_iter().filter(|text| !text.is_empty());
         let titles = [rename(&self.title), title, tr!(language, "Lesson").to_owned()];
         Ok(Task {
             id: self.id.clone(),

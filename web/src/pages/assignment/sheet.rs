@@ -58,7 +58,7 @@ fn item(task: &Task, audience: Audience, language: Language) -> Html {
     let activity = match &task.activity {
         Some(Activity::Exercise(material)) => html! {
             <section>
-                <figure>{ final_state_diagram(&material.handout(), language) }</figure>
+                <figure>{ final_state_diagram(&material.handout(), false, language) }</figure>
                 <div>
                     <p>{ material.lesson.goal().map(|(step, _)| &*step.text) }</p>
                     { material.exercise.as_ref().map(|it| exercise(it, audience, language)) }
@@ -74,7 +74,7 @@ fn item(task: &Task, audience: Audience, language: Language) -> Html {
         html! {
             <section>
                 if let Some(run) = run {
-                    <figure>{ final_state_diagram(run, language) }</figure>
+                    <figure>{ final_state_diagram(run, it.shows_terms, language) }</figure>
                 }
                 <div>{ question(it, audience, language) }</div>
             </section>

@@ -107,6 +107,7 @@ fn lesson_url(
 /// Renders the steps of an exercise or quiz, with a new diagram whenever the simulation time
 /// changes.
 fn task_steps(sim: &SimulatorContext, authored: &Assignment, audience: Audience) -> Vec<Html> {
+    let shows_terms = authored.id.is_some() && authored.exercise.is_none();
     let mut previous = None;
     let steps = authored.lesson.steps.iter().map(|step| {
         let is_new = previous.replace(step.at) != Some(step.at);
@@ -114,7 +115,7 @@ fn task_steps(sim: &SimulatorContext, authored: &Assignment, audience: Audience)
         html! {
             <li>
                 if is_new {
-                    <figure>{ final_state_diagram(&scenario, sim.language()) }</figure>
+                    <figure>{ final_state_diagram(&scenario, shows_terms, sim.language()) }</figure>
                 }
                 <div>{ step_content(sim, step, Some(authored), audience) }</div>
             </li>

@@ -66,12 +66,16 @@ pub(crate) fn header(
     }
 }
 
-/// Renders the cluster state at the end of a scenario.
-pub(crate) fn final_state_diagram(scenario: &Scenario, language: Language) -> Html {
+/// Renders the cluster state at the end of a scenario. Log entries show their terms or commands.
+pub(crate) fn final_state_diagram(
+    scenario: &Scenario,
+    shows_terms: bool,
+    language: Language,
+) -> Html {
     let end = scenario.end.unwrap_or_default();
     let run = scenario.replay(EVENTS_MAX, &mut Record::default());
-    let options =
-        ClusterOptions { language, entries: EntryText::Command, ..ClusterOptions::default() };
+    let entries = if shows_terms { EntryText::Epoch } else { EntryText::Command };
+    let options = ClusterOptions { language, entries, ..ClusterOptions::default() };
     diagram(run.world(), end.tick, options)
 }
 

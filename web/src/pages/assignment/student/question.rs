@@ -32,10 +32,10 @@ pub(super) struct QuestionFormProps {
 #[component]
 pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let language = use_app().language();
-    let TaskQuestion { question, run, key } = &props.question;
+    let TaskQuestion { question, run, shows_terms, key } = &props.question;
     let run = run.clone().filter(|_| props.shows_run);
-    let diagram = use_memo((run.clone(), language), |(run, _)| {
-        run.as_ref().map(|it| final_state_diagram(it, language))
+    let diagram = use_memo((run.clone(), *shows_terms, language), |(run, ..)| {
+        run.as_ref().map(|run| final_state_diagram(run, *shows_terms, language))
     });
     // The response for which the student last requested feedback.
     let checked = use_state_eq(|| None::<Response>);
