@@ -82,7 +82,7 @@ fn play(quiz: &Assignment) -> Vec<Vec<String>> {
     assert_eq!(quorate_protocol_harness::violations(&finished), [""; 0]);
     let mut run = scenario.start();
     let mut outcomes = Vec::new();
-    for step in &quiz.lesson.steps {
+    for step in quiz.lesson.steps.iter().filter(|step| step.task != Task::Continue) {
         run.run_until(step.at, EVENTS_MAX, &mut Record::default());
         run.step(&mut Record::default());
         let event = record.find(run.world().events()).expect("an event should follow the pause");
@@ -134,6 +134,21 @@ fn each_node_does_what_the_answer_key_says() {
     assert!(!quizzes.is_empty());
     let found = Vec::from_iter(quizzes.iter().flat_map(|quiz| disagreements(quiz, &play(quiz))));
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn each_quiz_ends_with_an_unscored_step_after_its_last_result() {
+    for quiz in decision_quizzes() {
+        let [.., question, closing] = &quiz.lesson.steps[..] else { panic!("too few steps") };
+        assert_eq!(closing.task, Task::Continue, "{}", quiz.title());
+        let scenario = quiz.handout();
+        assert!(Some(closing.at) < scenario.end, "the step must not extend submission links");
+        let mut run = scenario.start();
+        run.run_until(question.at, EVENTS_MAX, &mut Record::default());
+        let mut record = Record::new(Detail::All);
+        run.run_until(closing.at, EVENTS_MAX, &mut record);
+        assert!(record.events.iter().any(|event| event.location == question.highlighted_node));
+    }
 }
 
 #[test]

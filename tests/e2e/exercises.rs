@@ -3,7 +3,7 @@
 use quorate_scenario::{decode, link};
 use serde_json::json;
 
-use crate::page::{Page, PageBuilder};
+use crate::page::{Key, Page, PageBuilder};
 use crate::sharing::CAPTURE_DOWNLOADS;
 use crate::simulator::run_fragment;
 use crate::tiers::sample;
@@ -308,6 +308,24 @@ fn a_quiz_that_follows_a_run_keeps_its_language_and_answers_after_a_reload() {
     page.reload();
     page.find("heading", "你是 C");
     page.select(".story-answers [aria-pressed=true]");
+}
+
+#[test]
+fn a_quiz_can_be_finished_with_the_keyboard_and_tried_again() {
+    let page = PageBuilder::new("#/lab?preset=exercise/zab-decisions&stop=1").open();
+    for (step, key) in (1..=7).zip([Key::Space, Key::Right, Key::Enter].into_iter().cycle()) {
+        page.wait_for_text(&format!("Step {step} of 8"));
+        page.select(".story-answers [aria-disabled=false]").click();
+        page.select(".story-answers [aria-disabled=true]:focus");
+        page.key(key);
+    }
+    page.find("heading", "Result");
+    page.find("button", "Finish").click();
+    page.wait_for_text("passes only if every answer is correct");
+    page.find("button", "Try again").click();
+    page.wait_for_text("Step 1 of 8");
+    page.select(".story-answers [aria-disabled=false]");
+    page.select("#story-title:focus");
 }
 
 #[test]

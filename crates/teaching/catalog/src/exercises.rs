@@ -14,6 +14,7 @@ static INDEX: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exercise_ind
 
 /// Separate from the exercises, so that a list of their titles does not download these texts.
 static DECISIONS: &[Decision] = include!(concat!(env!("OUT_DIR"), "/decisions.rs"));
+static RESULTS: &[QuizResult] = include!(concat!(env!("OUT_DIR"), "/quiz_results.rs"));
 
 /// A question of a quiz that follows a run. It pauses just before an event at `node`.
 struct Decision {
@@ -44,6 +45,24 @@ impl Decision {
             script.extend(["\n", at, " ", keyword, ": ", text]);
         }
         script
+    }
+}
+
+/// The closing step of a quiz that follows a run. It shows what the last decision led to.
+struct QuizResult {
+    quiz: &'static str,
+    at: &'static str,
+    panels: &'static str,
+    text: &'static Phrase<0>,
+}
+
+impl QuizResult {
+    /// Returns the statements of its lesson step, each after a line break.
+    fn script(&self, language: Language) -> String {
+        let Self { at, panels, text, .. } = *self;
+        let heading = tr!(language, "Result");
+        let text = text.as_str(language);
+        format!("\n{at} heading: {heading}\n{at} panels: {panels}\n{at} say: {text}")
     }
 }
 
@@ -121,7 +140,8 @@ impl BuiltinExercise {
         format!("#/lab?preset={}/{}", Self::GROUP, self.id)
     }
 
-    /// Returns the script in the given language.
+    /// Returns the script for a teacher to adapt. It omits a quiz's closing step, because an
+    /// assignment would turn that step into a lesson, with a share of the points.
     #[must_use]
     pub fn script(&self, language: Language) -> String {
         let decisions = DECISIONS.iter().filter(|decision| decision.quiz == self.id);
@@ -144,10 +164,14 @@ pub fn exercises() -> impl Iterator<Item = &'static BuiltinExercise> {
     LISTED.iter()
 }
 
-/// Returns the script of the built-in exercise with the given ID.
+/// Returns the script of the built-in exercise with the given ID, including any closing step.
 #[must_use]
 pub fn exercise_script(id: &str, language: Language) -> Option<String> {
-    BuiltinExercise::find(id).map(|exercise| exercise.script(language))
+    let mut script = BuiltinExercise::find(id)?.script(language);
+    if let Some(result) = RESULTS.iter().find(|result| result.quiz == id) {
+        script.push_str(&result.script(language));
+    }
+    Some(script)
 }
 
 /// Returns an exercise's line from `variants.txt` without the leading ID, or an empty string if the

@@ -31,6 +31,7 @@ struct Exercise {
     quiz: Vec<QuizItem>,
     #[serde(default, rename = "decision")]
     decisions: Vec<Decision>,
+    result: Option<QuizResult>,
 }
 
 #[derive(Deserialize)]
@@ -73,6 +74,15 @@ struct Decision {
     question: Spanned<Text>,
     #[serde(rename = "choice")]
     choices: Vec<Choice>,
+}
+
+/// The step that shows what the last decision led to.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct QuizResult {
+    at: Line,
+    panels: Vec<String>,
+    text: Text,
 }
 
 impl Goal {
@@ -134,6 +144,24 @@ pub(crate) fn decisions(content: &Content) -> Result<String> {
     Ok(rust::slice(items))
 }
 
+/// Generates a `&[QuizResult]` with the closing step of every quiz that has decisions.
+pub(crate) fn results(content: &Content) -> Result<String> {
+    let index: Index = content.read("exercises/index.toml")?.parse()?;
+    let mut items = Vec::new();
+    for id in index.exercises.iter().chain(&index.unlisted).map(Spanned::get_ref) {
+        let Exercise { result, .. } = content.read(&format!("exercises/{id}.toml"))?.parse()?;
+        if let Some(QuizResult { at, panels, text }) = result {
+            items.push(format!(
+                "QuizResult {{ quiz: {id:?}, at: {:?}, panels: {:?}, text: {} }}",
+                at.0,
+                panels.join(" "),
+                text.phrase(),
+            ));
+        }
+    }
+    Ok(rust::slice(items))
+}
+
 fn annotation_slice(texts: &[Annotation<'_>]) -> String {
     rust::slice(texts.iter().map(|(keyword, text)| format!("({keyword:?}, {})", text.phrase())))
 }
@@ -155,11 +183,15 @@ fn exercise(content: &Content, id: &str) -> Result<String> {
         dead_ends,
         quiz,
         decisions,
+        result,
     } = source.parse()?;
     let kinds = [goal.is_some(), !quiz.is_empty(), !decisions.is_empty()];
     if kinds.into_iter().filter(|is_present| *is_present).count() != 1 {
         let message = "an exercise needs either `[goal]`, `[[quiz]]` or `[[decision]]`";
         return Err(source.error_at(0, message));
+    }
+    if decisions.is_empty() != result.is_none() {
+        return Err(source.error_at(0, "`[[decision]]` and `[result]` require each other"));
     }
     let mut texts: Vec<_> = goal.iter().flat_map(Goal::annotations).collect();
     for item in &quiz {

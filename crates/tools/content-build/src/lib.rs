@@ -72,6 +72,7 @@ pub fn catalog() {
         write("unlisted_exercises", &unlisted);
         write("exercise_index", &exercise::index(content)?);
         write("decisions", &exercise::decisions(content)?);
+        write("quiz_results", &exercise::results(content)?);
         write("variants", &exercise::variants(content)?);
         Ok(())
     });

@@ -2,23 +2,26 @@
 
 use std::rc::Rc;
 
+use gloo::utils::document;
 use quorate_core::{Tick, text, tr};
 use quorate_lesson::{Assignment, Submission};
+use quorate_player::{Command, Player};
 use quorate_scenario::{LinkUse, NoLink, link, usable_link};
 use quorate_simulator::ScheduledAction;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::{
     Callback, ContextProvider, Html, MouseEvent, Properties, component, hook, html,
     use_effect_with, use_node_ref, use_state_eq,
 };
 
-use super::{assignment_key, submission, update_submission};
+use super::{assignment_key, button, submission, update_submission};
 use crate::navigation::{assignment_item, shared_fragment, use_codec_for};
 use crate::platform::browser;
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{Achievement, notify_achievement, save_achievement};
-use crate::widgets::{CopyField, Dialog, TextField};
+use crate::widgets::{CopyField, Dialog, Icon, TextField};
 
 /// A student's work on an exercise or quiz. A quiz has no actions.
 #[derive(Clone, Properties, PartialEq)]
@@ -182,7 +185,9 @@ pub(super) fn SubmitAnswers(attempt: &Attempt) -> Html {
     html! {
         if !answer_results.is_empty() {
             <div>
-                <SubmitButton label={tr!(sim, "Submit your answers")}>
+                // The key closes the dialog when the student tries again.
+                <SubmitButton key={answer_results.contains(&None).to_string()}
+                    label={tr!(sim, "Submit your answers")}>
                     { quiz_result(&sim, &answer_results, form) }
                 </SubmitButton>
             </div>
@@ -205,6 +210,10 @@ fn use_answer_results(sim: &SimulatorContext, attempt: &Attempt) -> Vec<Option<b
 fn quiz_result(sim: &SimulatorContext, answer_results: &[Option<bool>], controls: Html) -> Html {
     let count = |expected| answer_results.iter().filter(|mark| **mark == expected).count();
     let (unanswered, correct) = (count(None), count(Some(true)));
+    let retry = {
+        let sim = sim.clone();
+        move || restart_quiz(&sim)
+    };
     html! {
         if unanswered > 0 {
             <p class="faint">
@@ -223,7 +232,23 @@ fn quiz_result(sim: &SimulatorContext, answer_results: &[Option<bool>], controls
                 )
                     .render(sim.language()) }
             </h3>
+            if correct < answer_results.len() {
+                <p>{ tr!(sim, "A submission passes only if every answer is correct.") }</p>
+                <div>{ button(Icon::Undo, tr!(sim, "Try again" as exercise), retry) }</div>
+            }
             { controls }
         }
+    }
+}
+
+/// Clears the answers, and returns to the first step or question.
+fn restart_quiz(sim: &SimulatorContext) {
+    update_submission(sim, |submission| submission.answers.clear());
+    for _ in 1..sim.player(Player::progress).0 {
+        sim.send(Command::PreviousStep);
+    }
+    // A lesson moves the focus itself, but the task panel does not.
+    if let Ok(Some(choice)) = document().query_selector(".task .is-choice") {
+        let _ = choice.unchecked_into::<HtmlElement>().focus();
     }
 }

@@ -38,9 +38,12 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         target.as_ref().is_some_and(|it| it.closest(selector).ok().flatten().is_some())
     };
     let is_on_text = is_within(".story-strip:focus, #story-title:focus");
-    let is_key_available = !is_within(INTERACTIVE) || is_within(".story-nav") || is_on_text;
+    // A choice keeps the focus after the answer. A held key must not skip the feedback.
+    let is_on_answer = is_within(".story-strip .is-choice[aria-disabled=true]") && !event.repeat();
+    let is_key_available =
+        !is_within(INTERACTIVE) || is_within(".story-nav") || is_on_text || is_on_answer;
     // A question takes the focus from the continue button, whose keys must keep working.
-    if is_within("h2#story-title")
+    if (is_within("h2#story-title") || is_on_answer)
         && matches!(event.key().as_str(), "Enter" | " ")
         && browser::click(".story-continue")
     {
