@@ -1,8 +1,6 @@
 //! Tests of reading back an export that was edited in a spreadsheet.
 
-use quorate_assignment::{
-    CsvFormat, Decision, Decisions, Gradebook, InputRole, Table, apply_imported,
-};
+use quorate_assignment::{CsvFormat, Decision, Decisions, Gradebook, InputRole, Table};
 
 use super::common::{grade, grade_inputs, grades, publish, text_input};
 use super::review::{link, quiz};
@@ -90,9 +88,9 @@ fn conflict_is_resolved_by_entering_a_score() {
     assert_eq!(grades(&import(&[&edit(&book.to_csv(CsvFormat::Full), 3, title, "0")]))[1], "1");
 
     let mut saved = Decisions::new();
-    apply_imported(&mut saved, book.imported_decisions());
+    book.apply_imported(&mut saved);
     saved.extend(book.decide(2, Decision::Score(1), "1.5"));
-    apply_imported(&mut saved, book.imported_decisions());
+    book.apply_imported(&mut saved);
     book.restore(saved);
     while book.step() {}
     assert_eq!(grades(&book)[1], "2.5");
@@ -100,6 +98,20 @@ fn conflict_is_resolved_by_entering_a_score() {
     // Correcting a score in a later export is not a conflict.
     let corrected = edit(&import(&[&one]).to_csv(CsvFormat::Full), 3, title, "2");
     assert_eq!(grades(&import(&[&corrected, &one]))[1], "3");
+}
+
+#[test]
+fn spreadsheet_replaces_only_the_score_that_it_was_exported_with() {
+    let title = "2. Question [2]";
+    let exported = import(&[&edit(&export(), 3, title, "1")]).to_csv(CsvFormat::Full);
+    for (on_page, in_file, expected) in [("1", "2", "3"), ("0.5", "1", ""), ("0.5", "2", "")] {
+        let mut book = import(&[&edit(&exported, 3, title, in_file)]);
+        let mut saved = book.decide(2, Decision::Score(1), on_page);
+        book.apply_imported(&mut saved);
+        book.restore(saved);
+        while book.step() {}
+        assert_eq!(grades(&book)[1], expected, "{on_page} and {in_file}");
+    }
 }
 
 #[test]

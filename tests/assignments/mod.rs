@@ -1,5 +1,6 @@
 //! Tests of assignments with the built-in protocols and exercises.
 
+mod backups;
 mod classes;
 mod common;
 mod copies;

@@ -14,7 +14,7 @@ const FIXED_DRAFT: &str =
     r#"localStorage['quorate-assignment-draft'] ??= 'version = 1\nid = "homework-1"';"#;
 
 /// An assignment definition with a numeric question and a free-text question.
-const QUESTIONS: &str = r#"
+pub(crate) const QUESTIONS: &str = r#"
 version = 1
 title = "Quorums"
 
@@ -28,7 +28,7 @@ type = "text"
 question = "Why do majorities intersect?"
 "#;
 
-fn open(target: &str) -> Page {
+pub(crate) fn open(target: &str) -> Page {
     PageBuilder::new(target).with_script(CAPTURE_DOWNLOADS).open()
 }
 
@@ -92,12 +92,12 @@ fn isolate_leader(page: &Page) -> String {
     leader.to_owned()
 }
 
-fn enter_student_details(page: &Page, id: &str, name: &str) {
+pub(crate) fn enter_student_details(page: &Page, id: &str, name: &str) {
     page.find("textbox", "Student ID").press(id);
     page.find("textbox", "Name").press(name);
 }
 
-fn submit(page: &Page) -> String {
+pub(crate) fn submit(page: &Page) -> String {
     page.find("button", "Finish and submit").click();
     url_fragment_in_field(page, "Submission link")
 }
@@ -209,7 +209,7 @@ fn scores_are_imported_only_on_request() {
 }
 
 /// Opens an assignment definition in the composer and returns the URL fragment of the student link.
-fn student_link(definition: &str) -> String {
+pub(crate) fn student_link(definition: &str) -> String {
     let page = open("#/assignment");
     page.find("heading", "For teachers");
     page.audit_in_full_tier();
@@ -373,13 +373,13 @@ pub(crate) fn add_course_files(page: &Page, names: &[&str]) {
     page.select(".gradebook-inputs input[multiple]").press(&paths.join("\n"));
 }
 
-fn canvas_grades(page: &Page) -> Vec<String> {
+pub(crate) fn canvas_grades(page: &Page) -> Vec<String> {
     page.find("button", "Export for Canvas").click();
     let (_, csv) = download(page, "Download grades");
     csv.lines().skip(2).filter_map(|line| line.rsplit(',').next()).map(str::to_owned).collect()
 }
 
-fn go_to(page: &Page, fragment: &str) {
+pub(crate) fn go_to(page: &Page, fragment: &str) {
     page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
 }
 
@@ -470,8 +470,10 @@ fn backup_merges_answers_and_keeps_conflicting_code() {
     page.select(".number-answer input").press("3");
     page.find("heading", "1 of 2 done");
     save_code("new");
-    restore(&page, &backup);
-    go_to(&page, &link);
+    drop_file(&page, "backup.txt", &backup);
+    page.find("button", "Import with these choices").click();
+    page.wait_for_text("Progress imported");
+    page.find("button", "Close").click();
     page.find("heading", "2 of 2 done");
     let code = page.evaluate(
         "return Object.values(localStorage).filter(it => /^(draft|lab)/.test(it)).sort()",

@@ -82,6 +82,7 @@ fn lab_results_are_restored_only_for_the_code_that_earned_them() {
         localStorage['quorate-lab-results-v2:a'] = JSON.stringify([['new', 'Passed']]);",
     );
     import(&page, "labs", exported.as_bytes());
+    page.find("button", "Import with these choices").click();
     page.wait_for_text("Progress imported");
     let stored = "return ['tests-v1:raft/1', 'tests-v1:raft/2', 'results-v2:a']
         .map((key) => localStorage.getItem('quorate-lab-' + key))";
@@ -117,6 +118,8 @@ fn invalid_progress_file_is_rejected() {
     }
     drop_file(&page, "quorate-progress (1).txt", "\n\nnonsense");
     page.wait_for_text("line 3 is not a progress entry");
+    drop_file(&page, "edited.txt", "\nMy backup\nquorate-draft-v1:1\t\"code\"");
+    page.wait_for_text("line 2 is not a progress entry");
     drop_file(&page, "run.txt", "teapot n3");
     page.wait_for_text("teapot");
 

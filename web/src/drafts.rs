@@ -4,47 +4,20 @@
 //! overwrite each other's changes. If local storage is unavailable or full, the source is kept in
 //! memory until the page is closed.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
+use quorate_assignment::backup::keys::{
+    DRAFT, DRAFT_INDEX, DRAFT_RUN, STEP, STEP_PASSED, STEP_TESTS,
+};
 
-use gloo::utils::window;
+use crate::platform::browser::work_storage::{has_unsaved, read, write};
 
-use crate::platform::browser;
-
-/// The storage key of the draft index. The index is a space-separated list of draft numbers, most
-/// recently edited first.
-const INDEX_KEY: &str = "quorate-drafts-v1";
 /// The file extension for Rhai source files.
 pub(crate) const EXTENSION: &str = ".rhai";
 
-thread_local! {
-    /// Changes that could not be written to local storage. `None` represents a deletion.
-    static UNSAVED_CHANGES: RefCell<BTreeMap<String, Option<String>>> = RefCell::default();
-}
-
-fn read(key: &str) -> Option<String> {
-    let unsaved = UNSAVED_CHANGES.with_borrow(|unsaved| unsaved.get(key).cloned());
-    unsaved.unwrap_or_else(|| browser::load_from_storage(key))
-}
-
-fn write(key: &str, value: Option<&str>) {
-    let storage = window().local_storage().ok().flatten();
-    let is_saved = storage.is_some_and(|storage| match value {
-        Some(value) => storage.set_item(key, value).is_ok(),
-        None => storage.remove_item(key).is_ok(),
-    });
-    UNSAVED_CHANGES.with_borrow_mut(|unsaved| {
-        if is_saved {
-            unsaved.remove(key);
-        } else {
-            unsaved.insert(key.to_owned(), value.map(str::to_owned));
-        }
-    });
-}
-
 /// True if reloading the page would lose some of the user's code.
 pub(crate) fn has_unsaved_changes() -> bool {
-    UNSAVED_CHANGES.with_borrow(|unsaved| unsaved.values().any(Option::is_some))
+    has_unsaved(|key| {
+        [DRAFT, DRAFT_INDEX, STEP, STEP_PASSED].iter().any(|prefix| key.starts_with(prefix))
+    })
 }
 
 /// True if the file name has the Rhai source extension.
@@ -55,12 +28,12 @@ pub(crate) fn is_source_file(name: &str) -> bool {
 // ---- Drafts
 
 fn draft_key(number: u32) -> String {
-    format!("quorate-draft-v1:{number}")
+    format!("{DRAFT}{number}")
 }
 
 /// Returns all draft numbers, with the most recently edited draft first.
 pub(crate) fn draft_numbers() -> Vec<u32> {
-    let index = read(INDEX_KEY).unwrap_or_default();
+    let index = read(DRAFT_INDEX).unwrap_or_default();
     index.split(' ').filter_map(|number| number.parse().ok()).collect()
 }
 
@@ -81,7 +54,7 @@ pub(crate) fn delete(number: u32) {
 }
 
 fn run_key(number: u32) -> String {
-    format!("quorate-draft-run-v1:{number}")
+    format!("{DRAFT_RUN}{number}")
 }
 
 /// Returns the script of a draft's latest run. The next run reuses its seed and actions.
@@ -98,7 +71,7 @@ fn update(number: u32, code: Option<&str>) {
     write(&draft_key(number), code);
     let others = draft_numbers().into_iter().filter(|other| *other != number);
     let index = code.map(|_| number).into_iter().chain(others);
-    write(INDEX_KEY, Some(&index.map(|it| it.to_string()).collect::<Vec<_>>().join(" ")));
+    write(DRAFT_INDEX, Some(&index.map(|it| it.to_string()).collect::<Vec<_>>().join(" ")));
 }
 
 /// Stores code as a new draft and returns its number.
@@ -151,15 +124,15 @@ pub(crate) struct StepWork {
 }
 
 fn step_key(name: &str) -> String {
-    format!("quorate-lab-v1:{name}")
+    format!("{STEP}{name}")
 }
 
 fn passing_key(name: &str) -> String {
-    format!("quorate-lab-passed-v1:{name}")
+    format!("{STEP_PASSED}{name}")
 }
 
 fn tests_version_key(name: &str) -> String {
-    format!("quorate-lab-tests-v1:{name}")
+    format!("{STEP_TESTS}{name}")
 }
 
 /// Returns the saved work for the step `name` (in `LAB/STEP` format), or `None` if the user has not

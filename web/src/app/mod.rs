@@ -96,6 +96,7 @@ pub(crate) fn App() -> Html {
                 if has_gallery {
                     { deferred_page(DeferredComponent::Gallery) }
                 }
+                { backup_import(&app) }
                 if !is_embedded {
                     <Deferred part={DeferredComponent::PageTitle} priority={Priority::Background} />
                     <Deferred part={DeferredComponent::FileDrop} priority={Priority::Background} />
@@ -103,6 +104,15 @@ pub(crate) fn App() -> Html {
                 }
             </div>
         </ContextProvider<AppContext>>
+    }
+}
+
+fn backup_import(app: &AppContext) -> Html {
+    let part = DeferredComponent::Assignment(AssignmentPart::Backup);
+    html! {
+        if app.pending_backup.is_some() {
+            <Deferred {part} fallback={loading_notice(app.language())} />
+        }
     }
 }
 

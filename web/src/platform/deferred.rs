@@ -346,6 +346,8 @@ pub(crate) enum AssignmentPart {
     ReturnLink,
     /// Records a solved exercise. It replaces the exercise's submission form.
     Solution,
+    /// Imports the documents of a backup.
+    Backup,
 }
 
 #[derive(Properties, PartialEq)]

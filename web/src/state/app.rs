@@ -81,6 +81,8 @@ pub(crate) struct AppState {
     pub(crate) help: Option<HelpPage>,
     /// Incremented on each progress import, so that components re-read local storage.
     pub(crate) progress_imports: u32,
+    /// The text of the backup that is being imported.
+    pub(crate) pending_backup: Option<Rc<str>>,
 }
 
 /// A page of the help dialog.
@@ -182,6 +184,8 @@ pub(crate) enum AppAction {
     SetHelp(Option<HelpPage>),
     /// Records that an import has changed the stored progress.
     ProgressImported,
+    /// Starts or ends the import of a backup.
+    SetPendingBackup(Option<Rc<str>>),
     /// Changes the language.
     SetLanguage(Language),
     /// Changes the theme.
@@ -235,6 +239,7 @@ impl AppState {
             notice: None,
             help: None,
             progress_imports: 0,
+            pending_backup: None,
         }
     }
 
@@ -373,6 +378,7 @@ impl AppState {
             AppAction::SetNotice(notice) => self.notice = notice,
             AppAction::SetHelp(page) => self.help = page,
             AppAction::ProgressImported => self.progress_imports += 1,
+            AppAction::SetPendingBackup(text) => self.pending_backup = text,
             AppAction::SetLanguage(language) => {
                 self.update_preferences(|it| it.language = language);
             }

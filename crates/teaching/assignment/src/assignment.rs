@@ -101,6 +101,21 @@ pub enum Content {
 }
 
 impl Assignment {
+    /// True if the teacher has written nothing yet.
+    pub fn is_blank(&self) -> bool {
+        self.items.is_empty() && self.title.is_empty() && self.instructions.is_empty()
+    }
+
+    /// The ID that all versions share: [`Self::id`], or else the title.
+    pub fn effective_id(&self) -> &str {
+        if self.id.trim().is_empty() { self.title.trim() } else { self.id.trim() }
+    }
+
+    /// True if `other` is the same assignment with different content.
+    pub fn is_other_version_of(&self, other: &Self) -> bool {
+        self.effective_id() == other.effective_id() && self.to_file() != other.to_file()
+    }
+
     /// Appends an item that is worth one point.
     pub fn push(&mut self, content: Content) {
         let numeric_ids = self.items.iter().filter_map(|item| item.id.parse::<u32>().ok());

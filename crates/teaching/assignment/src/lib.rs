@@ -17,6 +17,7 @@
 
 mod archive;
 mod assignment;
+pub mod backup;
 mod catalog;
 mod encoding;
 mod error;
@@ -41,9 +42,9 @@ pub use catalog::{BuiltinLesson, Catalog, LabStep, builtin_name};
 pub use encoding::decode_text;
 pub use error::Error;
 pub use gradebook::{
-    Change, ChangedField, Column, CsvFormat, Decision, Decisions, ExportPreview, FileContent, Flag,
-    FlagKind, Gradebook, Group, GroupKind, Input, InputRole, LabJob, LabResult, LinkReport,
-    LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, Transfer, apply_imported,
+    Change, ChangedField, Column, CsvFormat, Decision, Decisions, Disagreement, ExportPreview,
+    FileContent, Flag, FlagKind, Gradebook, Group, GroupKind, Input, InputRole, LabJob, LabResult,
+    LinkReport, LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, Transfer,
     transfers,
 };
 pub use points::{Credit, Points};

@@ -89,7 +89,7 @@ impl ItemOutline {
         unseen
     }
 
-    fn is_identical(&self, other: &Self) -> bool {
+    pub(crate) fn is_identical(&self, other: &Self) -> bool {
         (self.text, self.activity, &self.questions)
             == (other.text, other.activity, &other.questions)
     }

@@ -171,6 +171,25 @@ impl StudentCopy {
         self.items.is_empty()
     }
 
+    /// Returns the index of the item with this ID.
+    pub fn position(&self, id: &str) -> Option<usize> {
+        self.items.iter().position(|item| item.id == id)
+    }
+
+    /// Returns the IDs of the items that `other` lacks or has in a different form.
+    pub fn items_not_in(&self, other: &Self) -> Vec<&str> {
+        let items = self.items.iter().filter(|item| !other.items.contains(item));
+        items.map(|item| item.id.as_str()).collect()
+    }
+
+    /// Returns the item ID and the step name of each lab.
+    pub fn labs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.items.iter().filter_map(|item| match &item.activity {
+            Some(PublishedActivity::Lab(step)) => Some((item.id.as_str(), step.as_str())),
+            _ => None,
+        })
+    }
+
     /// The maximum score.
     #[must_use]
     pub fn total(&self) -> Points {

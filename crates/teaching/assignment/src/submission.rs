@@ -1,6 +1,6 @@
 //! A student's answers and saved progress.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_core::time::SECOND;
 use quorate_core::{Tick, phrase, tr};
@@ -95,6 +95,9 @@ pub struct Progress {
     /// The IDs of the items that changed after the student answered them.
     #[serde(default, skip_serializing_if = "is_default")]
     pub changed_items: Vec<String>,
+    /// The hashes of the versions of the assignment that [`Self::update`] has replaced.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub replaced_revisions: BTreeSet<String>,
 }
 
 impl Submission {
@@ -277,6 +280,11 @@ impl Solution {
         Some(Self { former_item: self.former_item.clone(), ..solution })
     }
 
+    /// The timed actions, in link syntax.
+    pub fn entries(&self) -> impl Iterator<Item = &str> {
+        self.actions.split_terminator('~')
+    }
+
     pub(crate) fn move_to_item(&mut self, old_id: &str, new_id: &str) {
         let first_id = self.former_item.take().unwrap_or_else(|| old_id.to_owned());
         self.former_item = Some(first_id).filter(|id| id != new_id);
@@ -306,13 +314,12 @@ impl Solution {
     }
 
     pub(crate) fn parse(&self, setup: &Setup) -> Result<Vec<ScheduledAction>> {
-        let entries = || self.actions.split_terminator('~');
-        if entries().count() > ACTIONS_MAX {
+        if self.entries().count() > ACTIONS_MAX {
             return Err(Error::localized(|language| {
                 tr!(language, "The solution has more than {max} actions.", max = ACTIONS_MAX)
             }));
         }
-        let actions = entries().map(|entry| {
+        let actions = self.entries().map(|entry| {
             let (time, action) = entry.split_once('.').unwrap_or_default();
             let at = parse_timestamp(time).ok_or_else(|| {
                 Error::localized(|language| {
@@ -335,7 +342,17 @@ impl Progress {
     /// Creates the initial progress for an assignment, with no answers.
     #[must_use]
     pub fn new(copy: StudentCopy) -> Self {
-        Self { submission: Submission::new(&copy), copy, changed_items: Vec::new() }
+        Self {
+            submission: Submission::new(&copy),
+            copy,
+            changed_items: Vec::new(),
+            replaced_revisions: BTreeSet::new(),
+        }
+    }
+
+    /// True if the student has already switched from `copy` to another version.
+    pub fn has_replaced(&self, copy: &StudentCopy) -> bool {
+        self.replaced_revisions.contains(&copy.revision())
     }
 
     /// Parses the output of [`Self::write`].
@@ -374,6 +391,8 @@ impl Progress {
     /// Answers to deleted items are kept, in case the items return.
     pub fn update(&mut self, copy: StudentCopy) {
         self.add_missing_outline();
+        self.replaced_revisions.insert(self.copy.revision());
+        self.replaced_revisions.remove(&copy.revision());
         let old = &mut self.submission;
         let mut new = Submission {
             student_id: old.student_id.clone(),

@@ -3,17 +3,21 @@
 //! The code editor saves a student's code in `drafts` and is independent of assignments. The
 //! student page copies that code into the student's answers.
 
-use quorate_assignment::{Activity, Answer, LabStep, Progress, Task};
+use quorate_assignment::{Activity, Answer, LabStep, Task};
 use quorate_core::Language;
 use quorate_guided_labs::find_step;
 
-use super::CATALOG;
 use crate::drafts;
 
 /// Looks up a step by its name, `LAB/STEP`.
 pub(super) fn step(name: &str, language: Language) -> Option<LabStep> {
     let step = find_step(name)?;
     Some(LabStep { title: step.full_title(language), starter: step.starter(language) })
+}
+
+/// Returns a step's title, or its name if this release lacks the step.
+pub(super) fn title(name: &str, language: Language) -> String {
+    find_step(name).map_or_else(|| name.to_owned(), |step| step.full_title(language))
 }
 
 fn step_name(task: &Task) -> Option<&str> {
@@ -31,21 +35,4 @@ pub(super) fn answer_in_editor(task: &Task) -> Option<Answer> {
         source: work.passing_source.unwrap_or(work.source),
         ..Answer::default()
     })
-}
-
-/// Copies the code from the student's answers into the editor. Called after progress is imported or
-/// reset.
-pub(super) fn restore_editor(Progress { copy, submission, .. }: &Progress) {
-    for task in copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
-        let answer = submission.answers.get(&task.id).filter(|answer| !answer.is_empty());
-        let name = step_name(&task).filter(|_| answer_in_editor(&task).as_ref() != answer);
-        let Some(name) = name else { continue };
-        drafts::delete_step(name);
-        if let Some(answer) = answer {
-            drafts::save_step(name, &answer.source);
-            if answer.finished {
-                drafts::save_passing_step(name, &answer.source);
-            }
-        }
-    }
 }

@@ -18,7 +18,7 @@ pub(super) fn stored_answer(task: &Task) -> Option<Answer> {
 }
 
 /// Forgets the assignment's lessons that `progress` has not finished, so that the next student at
-/// a shared computer gets no credit for them. Called after progress is imported or reset.
+/// a shared computer gets no credit for them. Called when the work is replaced or reset.
 pub(super) fn forget_unfinished(Progress { copy, submission, .. }: &Progress) {
     let mut lessons = completed();
     for task in copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {

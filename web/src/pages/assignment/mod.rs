@@ -6,11 +6,13 @@
 mod composer;
 mod documents;
 mod gradebook;
+mod import;
 mod labs;
 mod lessons;
 mod markdown;
 mod publishing;
 mod sheet;
+mod shelf;
 mod start;
 mod store;
 mod student;
@@ -23,7 +25,7 @@ use crate::platform::deferred::AssignmentPart;
 use crate::platform::needs::{Needs, use_needs};
 use crate::simulator::exercise::LIBRARY;
 use crate::state::{AssignmentPage, Route, use_app};
-use crate::widgets::{SectionTabs, embedded_storage_warning, loading};
+use crate::widgets::{SectionTabs, embedded_storage_warning, loading, loading_notice};
 
 const CATALOG: Catalog = Catalog {
     library: LIBRARY,
@@ -48,12 +50,15 @@ struct PartProps {
 fn Part(&PartProps { part }: &PartProps) -> Html {
     let app = use_app();
     // An assignment may use any protocol, and a missing one must never affect a grade.
-    let is_start = AssignmentPage::from_route(&app.route) == Some(AssignmentPage::Start);
+    let is_start = part == AssignmentPart::Page
+        && AssignmentPage::from_route(&app.route) == Some(AssignmentPage::Start);
     let is_ready = use_needs((!is_start).then(Needs::rust_protocols));
     match part {
         AssignmentPart::Page if !is_ready => loading(app.language()),
+        AssignmentPart::Backup if !is_ready => loading_notice(app.language()),
         _ if !is_ready => Html::default(),
         AssignmentPart::Page => html! { <Page /> },
+        AssignmentPart::Backup => html! { <import::PendingBackup /> },
         AssignmentPart::OpenItem => html! { <student::OpenItem /> },
         AssignmentPart::ReturnLink => html! { <student::ReturnLink /> },
         AssignmentPart::Solution => html! { <student::SavedSolution /> },

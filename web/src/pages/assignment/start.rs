@@ -40,7 +40,7 @@ pub(super) fn StartPage() -> Html {
             update.force_update();
         })
     };
-    let saved = use_memo((), |()| saved_assignments());
+    let saved = use_memo(app.progress_imports, |_| saved_assignments());
     let saved_links = saved.iter().map(|progress| {
         html! { <li><a href={progress.copy.link("")}>{ &progress.copy.title }</a></li> }
     });

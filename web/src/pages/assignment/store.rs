@@ -11,13 +11,13 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use js_sys::JSON;
+use quorate_assignment::backup::keys::RESTORED;
 use quorate_assignment::{Assignment, Progress};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yew::{hook, use_effect_with, use_force_update};
 
-use crate::platform::browser;
-use crate::simulator::lesson::RESTORED_PREFIX;
+use crate::platform::browser::{self, work_storage};
 
 /// The name of the event that signals changes made in this tab. The browser's `storage` event
 /// reports only changes made in other tabs.
@@ -62,10 +62,9 @@ impl<T: Clone + Serialize + DeserializeOwned + 'static> Storable for Vec<T> {
 }
 
 struct CacheEntry {
-    /// The text that was in storage when the value was last read or written.
+    /// The encoded value.
     text: Option<String>,
     value: Option<Rc<dyn Any>>,
-    is_saved: bool,
 }
 
 thread_local! {
@@ -84,14 +83,15 @@ impl<T: Storable> StorageSlot<T> {
         Self { key: key.into(), value: PhantomData }
     }
 
-    /// Returns the slot for a different value that was restored from a backup.
+    /// Returns the slot in which earlier releases set aside a different value from a backup.
     pub(super) fn restored(&self) -> Self {
-        Self::new(format!("{RESTORED_PREFIX}{}", self.key))
+        Self::new(format!("{RESTORED}{}", self.key))
     }
 
     /// Returns the latest value. The same `Rc` is returned until the value changes.
     pub(super) fn get(&self) -> Option<Rc<T>> {
-        let text = browser::load_from_storage(&self.key);
+        work_storage::discard_if_outdated(&self.key);
+        let text = work_storage::read(&self.key);
         CACHE.with_borrow_mut(|cache| {
             if cache.get(&self.key).is_none_or(|cached| cached.text != text) {
                 let value = text.as_deref().and_then(T::decode);
@@ -101,16 +101,14 @@ impl<T: Storable> StorageSlot<T> {
                     browser::save_to_storage(&format!("unreadable-{}", self.key), text);
                 }
                 let value = value.map(|value| Rc::new(value) as Rc<dyn Any>);
-                cache.insert(self.key.clone(), CacheEntry { text, value, is_saved: true });
+                cache.insert(self.key.clone(), CacheEntry { text, value });
             }
             cache.get(&self.key)?.value.clone()?.downcast().ok()
         })
     }
 
     pub(super) fn set(&self, value: T) {
-        let encoded = value.encode();
-        browser::save_to_storage(&self.key, &encoded);
-        self.update_cache(Some(Rc::new(value)), Some(&encoded));
+        self.write(Some(value.encode()), Some(Rc::new(value)));
     }
 
     /// Applies `change` to the latest value. Does nothing if no value is stored.
@@ -122,21 +120,17 @@ impl<T: Storable> StorageSlot<T> {
     }
 
     pub(super) fn remove(&self) {
-        browser::remove_from_storage(&self.key);
-        self.update_cache(None, None);
+        self.write(None, None);
     }
 
     /// Returns false if the value would be lost on a page reload.
     pub(super) fn is_saved(&self) -> bool {
-        CACHE.with_borrow(|cache| cache.get(&self.key).is_none_or(|cached| cached.is_saved))
+        work_storage::is_saved(&self.key)
     }
 
-    fn update_cache(&self, value: Option<Rc<dyn Any>>, expected_text: Option<&str>) {
-        let text = browser::load_from_storage(&self.key);
-        let is_saved = text.as_deref() == expected_text;
-        CACHE.with_borrow_mut(|it| {
-            it.insert(self.key.clone(), CacheEntry { text, value, is_saved })
-        });
+    fn write(&self, text: Option<String>, value: Option<Rc<dyn Any>>) {
+        work_storage::write(&self.key, text.as_deref());
+        CACHE.with_borrow_mut(|cache| cache.insert(self.key.clone(), CacheEntry { text, value }));
         notify();
     }
 }

@@ -1,7 +1,7 @@
 //! The editor's menus for files, drafts and templates.
 
 use quorate_catalog::templates;
-use quorate_core::{phrase, tr};
+use quorate_core::{Language, phrase, tr};
 use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::{
@@ -17,7 +17,7 @@ use crate::platform::browser::{self, read_file, save_file};
 use crate::state::{AppAction, AppContext, Notice, use_app};
 use crate::widgets::{Dialog, Icon, focus_first_item, icon, menu_keyboard};
 
-/// A command that discards code, and therefore needs confirmation.
+/// A command that deletes or replaces code, and therefore needs confirmation.
 #[derive(Clone, PartialEq)]
 enum DestructiveCommand {
     DeleteDraft(u32),
@@ -31,6 +31,8 @@ pub(super) fn Menus() -> Html {
     let pending = use_state_eq(|| None::<DestructiveCommand>);
     let set_pending = pending.setter().to_callback();
     let confirm = set_pending.reform(Some);
+    let kept = use_state_eq(|| None::<u32>);
+    let set_kept = kept.setter().to_callback();
     let onchange = {
         let (app, confirm) = (app.clone(), confirm.clone());
         move |event: Event| {
@@ -68,7 +70,11 @@ pub(super) fn Menus() -> Html {
             <input type="file" hidden={true} accept=".rhai,.txt,text/plain" ref={file_input}
                 {onchange} />
             if let Some(discard) = (*pending).clone() {
-                { confirmation(&app, &workspace, discard, &set_pending.reform(|()| None)) }
+                { confirmation(&app, &workspace, discard, &set_pending.reform(|()| None),
+                    set_kept.reform(Some)) }
+            }
+            if let Some(number) = *kept {
+                { kept_notice(number, &set_kept.reform(|()| None), language) }
             }
         </>
     }
@@ -131,8 +137,7 @@ fn file_items(
         let code = workspace.code();
         save_file(&workspace.document().file_name(&code), "application/octet-stream", &code);
     });
-    let draft_numbers =
-        if document.step().is_some() { Vec::new() } else { drafts::draft_numbers() };
+    let draft_numbers = drafts::draft_numbers();
     let drafts = draft_numbers.iter().map(|&number| {
         let label = html! { <span>{ draft_label(number, language) }</span> };
         document_item(app, Document::Draft(number), document, label)
@@ -172,11 +177,31 @@ fn template_items(app: &AppContext, current: Document) -> Html {
     html! { <>{ for items }</> }
 }
 
+fn kept_notice(number: u32, close: &Callback<()>, language: Language) -> Html {
+    html! {
+        <div class="notices is-floating" role="alert">
+            <p class="notice">
+                <span>
+                    { tr!(language, "Your previous code was kept: ") }
+                    <a href={Document::Draft(number).route().fragment()}>
+                        { draft_label(number, language) }
+                    </a>
+                </span>
+                <button type="button" class="button is-quiet is-icon" onclick={close.reform(|_| ())}
+                    aria-label={tr!(language, "Close")}>
+                    { icon(Icon::Close) }
+                </button>
+            </p>
+        </div>
+    }
+}
+
 fn confirmation(
     app: &AppContext,
     workspace: &Workspace,
     discard: DestructiveCommand,
     close: &Callback<()>,
+    onkeep: Callback<u32>,
 ) -> Html {
     let language = app.language();
     let [title, question, label] = match discard {
@@ -187,7 +212,7 @@ fn confirmation(
         ],
         DestructiveCommand::ReplaceCode(_) => [
             phrase!("Replace your code"),
-            phrase!("Your code for this step will be replaced. This cannot be undone."),
+            phrase!("Your code for this step will be replaced, and kept as a draft."),
             phrase!("Replace"),
         ],
     }
@@ -199,7 +224,14 @@ fn confirmation(
                 drafts::delete(*number);
                 replace(Document::latest().route(), &dispatcher);
             }
-            DestructiveCommand::ReplaceCode(code) => workspace.replace_code(code),
+            DestructiveCommand::ReplaceCode(code) => {
+                if let Some(old) = workspace.document().saved_code()
+                    && old.trim_end() != code.trim_end()
+                {
+                    onkeep.emit(drafts::import(&old));
+                }
+                workspace.replace_code(code);
+            }
         }
         close_dialog.emit(());
     });

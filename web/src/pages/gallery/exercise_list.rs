@@ -52,7 +52,7 @@ pub(crate) fn ExerciseList() -> Html {
                 </a>
             </div>
             <div role="status">
-                if let Some(Ok(message)) = &*import_result {
+                if let Some(Ok(Some(message))) = &*import_result {
                     <p class="note">{ message.render(language) }</p>
                 } else if let Some(Err(message)) = &*import_result {
                     <p class="note is-error">{ message.render(language) }</p>

@@ -20,6 +20,7 @@ mod use_is_pressed;
 mod use_media_query;
 mod use_sliced_memo;
 mod use_visibility;
+pub(crate) mod work_storage;
 
 use gloo::utils::{document, window};
 use quorate_core::Language;

@@ -33,7 +33,6 @@ use quorate_player::{Command, Player};
 
 use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
-pub(crate) use backup::RESTORED_PREFIX;
 pub(crate) use bar::LessonBar;
 pub(crate) use ending::can_go_forward;
 pub(crate) use keys::go_forward;
@@ -45,8 +44,8 @@ pub(crate) use progress::{
     save_achievement,
 };
 pub(crate) use progress_file::{
-    ImportResult, export_progress, import_progress, import_progress_file, is_progress_file,
-    is_progress_text,
+    ImportResult, backup_documents, export_progress, import_achievements, import_in_dialog,
+    import_progress, import_progress_file, is_progress_file, is_progress_text,
 };
 pub(crate) use question::question_with_feedback;
 pub(crate) use stage::LessonStage;

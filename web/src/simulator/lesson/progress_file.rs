@@ -6,6 +6,8 @@
 
 use std::collections::BTreeSet;
 
+use quorate_assignment::backup::Documents;
+use quorate_assignment::backup::keys::is_document;
 use quorate_core::{Text, text};
 use quorate_scenario::compressed;
 use web_sys::File;
@@ -20,8 +22,8 @@ const FILE_STEM: &str = "quorate-progress";
 /// so no exported file can be larger.
 const FILE_BYTES_MAX: usize = 64 << 20;
 
-/// The success or error message to show after an import.
-pub(crate) type ImportResult = Result<Text, Box<Text>>;
+/// The success or error message to show after an import. There is none if a dialog takes over.
+pub(crate) type ImportResult = Result<Option<Text>, Box<Text>>;
 
 /// All saved progress. Lessons and tasks are stored separately.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -128,31 +130,56 @@ pub(crate) fn is_progress_file(file: &File) -> bool {
     file.name().starts_with(FILE_STEM)
 }
 
-/// Returns true if the text starts with a progress entry. A scenario script never starts with such
-/// a line.
+/// Returns true if the text starts with a progress entry, as no scenario script does. A document on
+/// a later line also counts, so that an edited backup is not mistaken for a submission inside it.
 pub(crate) fn is_progress_text(text: &str) -> bool {
     lines(text).next().is_some_and(|(_, line)| Entry::parse(line).is_some())
+        || lines(text).any(|(_, line)| is_document(line))
 }
 
 /// Merges exported progress into the saved progress. If the input is malformed, the saved progress
 /// is left unchanged.
 pub(crate) fn import_progress(text: &str, dispatcher: &Dispatcher) -> ImportResult {
-    let entries = lines(text).count();
-    if entries == 0 {
+    if lines(text).next().is_none() {
         return Err(text!("Nothing was imported: the file is empty.").into());
     }
+    if lines(text).all(|(_, line)| backup::parse(line).is_none()) {
+        return import_achievements(text, 0, dispatcher).map(Some);
+    }
+    // Documents may need the user's choices, and their formats are in the assignments' chunk.
+    import_in_dialog(text, dispatcher).map(|()| None)
+}
+
+/// Like [`import_progress`], but a dialog always reports the outcome for well-formed input.
+pub(crate) fn import_in_dialog(text: &str, dispatcher: &Dispatcher) -> Result<(), Box<Text>> {
+    Progress::default().merged_with(text)?;
+    dispatcher.dispatch(AppAction::SetPendingBackup(Some(text.into())));
+    Ok(())
+}
+
+/// Returns the documents in exported progress.
+pub(crate) fn backup_documents(text: &str) -> Documents {
+    lines(text).filter_map(|(_, line)| backup::parse(line)).collect()
+}
+
+/// Merges the entries for lessons, questions and exercises, and returns the import's summary.
+pub(crate) fn import_achievements(
+    text: &str,
+    new_documents: usize,
+    dispatcher: &Dispatcher,
+) -> Result<Text, Box<Text>> {
+    let entries = lines(text).count();
     let before = Progress::load();
     let merged = before.merged_with(text)?;
     merged.store();
-    let documents = backup::restore(&lines(text).filter_map(|it| backup::parse(it.1)).collect());
     dispatcher.dispatch(AppAction::ProgressImported);
-    let Some(documents) = documents.filter(|_| Progress::load() == merged) else {
+    if Progress::load() != merged {
         return Err(text!("Could not save progress: browser storage is disabled or full.").into());
-    };
+    }
     Ok(text!(
         "Progress imported and merged. The file has {count} entry ({new} new)."
             | "Progress imported and merged. The file has {count} entries ({new} new).",
-        new = merged.len() - before.len() + documents,
+        new = entries.min(merged.len() - before.len() + new_documents),
         count = entries
     ))
 }

@@ -10,7 +10,9 @@ use yew::{Callback, Html, InputEvent, TargetCast, classes, component, html, use_
 
 use super::history_file::is_history;
 use crate::drafts;
-use crate::navigation::{current_route, navigate, open_assignment_document, route_to, start_run};
+use crate::navigation::{
+    current_route, navigate, open_assignment_document, oversized_script, route_to, start_run,
+};
 use crate::platform::browser::read_file;
 use crate::platform::needs::Needs;
 use crate::simulator::lesson::{
@@ -26,7 +28,7 @@ const CONTEXT_CHARACTERS: usize = 24;
 /// The result of opening text or a file.
 #[derive(Clone, PartialEq)]
 pub(super) enum OpenOutcome {
-    /// A scenario was opened.
+    /// A scenario, a page or a dialog was opened.
     Opened,
     /// The file is a client history, which is checked in a dialog.
     History(File),
@@ -41,7 +43,11 @@ pub(super) enum OpenOutcome {
 
 impl OpenOutcome {
     fn from_import(result: ImportResult) -> Self {
-        result.map_or_else(|reason| Self::Failed(*reason), Self::Imported)
+        match result {
+            Ok(Some(message)) => Self::Imported(message),
+            Ok(None) => Self::Opened,
+            Err(reason) => Self::Failed(*reason),
+        }
     }
 
     pub(super) const fn is_error(&self) -> bool {
@@ -161,7 +167,14 @@ async fn open_text(text: &str, dispatcher: &Dispatcher) -> OpenOutcome {
             OpenOutcome::Opened
         }
         Ok(decoded) => {
-            navigate(route_to(&decoded.scenario), dispatcher);
+            let route = route_to(&decoded.scenario);
+            if oversized_script(&route).is_some() {
+                // Oversized scripts share a URL, so the back button cannot return to the lesson
+                // that this one replaces. A restart can be undone.
+                start_run(&decoded.scenario, dispatcher);
+            } else {
+                navigate(route, dispatcher);
+            }
             OpenOutcome::Opened
         }
         Err(_) if Document::detect(text).is_some() => {

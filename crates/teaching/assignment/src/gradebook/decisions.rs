@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use quorate_core::{Language, Phrase, phrase};
 use serde::{Deserialize, Serialize};
 
+use super::conflicts::alternatives;
 use super::signs::Column;
 
 /// Maps opaque keys to the text that the teacher entered. An empty text withdraws a decision.
@@ -95,7 +96,10 @@ impl DecisionKeys {
     }
 
     pub(super) fn get<'a>(&self, decision: Decision, decisions: &'a Decisions) -> Option<&'a str> {
-        self.of(decision).iter().find_map(|key| decisions.get(key)).map(String::as_str)
+        let texts = self.of(decision).into_iter().filter_map(|key| decisions.get(&key));
+        // Another computer may have matched the entry to no student, so a conflict under the
+        // entry's key takes precedence.
+        texts.map(String::as_str).min_by_key(|text| alternatives(text).is_none())
     }
 
     pub(super) fn set(&self, decision: Decision, text: &str, decisions: &mut Decisions) {
@@ -116,6 +120,16 @@ impl Rulings {
 /// Returns the key of the [`Ruling`] on a column.
 pub(super) fn column_key(Column { file, title }: &Column) -> String {
     format!("column {file}/{title}")
+}
+
+/// True for a decision that only a group's button makes and withdraws.
+pub(super) fn is_group_key(key: &str) -> bool {
+    key.starts_with("column ") || key.starts_with("ruling student ")
+}
+
+/// Returns the ID or name of the student in a key, if there is one.
+pub(super) fn student_in_key(key: &str) -> Option<&str> {
+    if key.starts_with("column ") { None } else { Some(key.split_once(" student ")?.1) }
 }
 
 /// True if the teacher decided that a column says nothing about submitted work.

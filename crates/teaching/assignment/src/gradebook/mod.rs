@@ -54,7 +54,9 @@ use crate::publish::PublishedAssignment;
 use crate::student_copy::{Activity, Task};
 use crate::submission::Answer;
 use assemble::Assembler;
-pub use conflicts::apply_imported;
+pub use conflicts::Disagreement;
+use conflicts::ImportedDecisions;
+pub(crate) use conflicts::merge_backup;
 use copies::SimilarityIndex;
 use decisions::Rulings;
 pub use decisions::{Decision, Decisions, Ruling};
@@ -89,7 +91,7 @@ pub struct Gradebook {
     /// are kept when a decision rebuilds the rows, because replays are slow.
     scores: BTreeMap<(Option<usize>, String), Vec<ScoredAnswer>>,
     decisions: Decisions,
-    imported_decisions: Decisions,
+    imported_decisions: ImportedDecisions,
     /// True if missing work scores 0 only after a decision.
     withholds_missing: bool,
 }
@@ -120,11 +122,11 @@ impl Gradebook {
             graded_rows: 0,
             scorer: Scorer::new(published, catalog, language),
             scores: BTreeMap::new(),
-            imported_decisions: imported.decisions.merge(),
+            imported_decisions: imported.decisions,
             decisions: Decisions::new(),
             withholds_missing: false,
         };
-        gradebook.restore(gradebook.imported_decisions.clone());
+        gradebook.restore(gradebook.imported_decisions.merge());
         Ok(gradebook)
     }
 

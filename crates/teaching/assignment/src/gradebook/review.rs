@@ -20,10 +20,10 @@ impl Gradebook {
         self.rows.get(row)?.keys.get(decision, &self.decisions)
     }
 
-    /// The decisions in the imported files.
-    #[must_use]
-    pub const fn imported_decisions(&self) -> &Decisions {
-        &self.imported_decisions
+    /// Updates saved decisions with those in the imported files. Each is applied only once, so that
+    /// the teacher can change it afterward.
+    pub fn apply_imported(&self, saved: &mut Decisions) {
+        self.imported_decisions.apply(saved);
     }
 
     /// Records a decision, and returns the changes to store for [`Self::restore`]. Invalid text

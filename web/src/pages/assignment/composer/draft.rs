@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use quorate_assignment::backup::keys::COMPOSED;
 use quorate_assignment::{AnswerKey, Assignment, Content, Item, Question};
 use quorate_scenario::decode;
 use yew::Callback;
@@ -11,7 +12,7 @@ use crate::pages::assignment::view::file_name;
 use crate::platform::browser;
 
 pub(in crate::pages::assignment) fn slot() -> StorageSlot<Assignment> {
-    StorageSlot::new("quorate-assignment-draft")
+    StorageSlot::new(COMPOSED)
 }
 
 /// Returns the storage slot for the fingerprint of the assignment definition that was last saved or
@@ -44,19 +45,10 @@ pub(super) fn mark_opened(assignment: &Assignment) {
     fingerprint_slot().set(files.map(|it| fingerprint(&it.to_file())).collect());
 }
 
-/// Replaces the draft.
-pub(super) fn replace(assignment: Assignment) {
-    if slot().restored().get().is_some_and(|restored| *restored == assignment) {
-        slot().restored().remove();
-    }
-    slot().set(assignment);
-}
-
 /// Returns true if the draft has content that has not been saved to a file.
 pub(super) fn has_unsaved_changes() -> bool {
     let draft = get();
-    let is_blank = draft.items.is_empty() && draft.instructions.is_empty();
-    !is_blank
+    !draft.is_blank()
         && !fingerprint_slot().get().is_some_and(|it| it.contains(&fingerprint(&draft.to_file())))
 }
 

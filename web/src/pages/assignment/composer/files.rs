@@ -1,5 +1,6 @@
 //! The buttons for creating, opening and saving an assignment in the composer.
 
+use quorate_assignment::backup::keys::COMPOSED;
 use quorate_assignment::{Assignment, Content, Document};
 use quorate_core::{Language, tr};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
@@ -7,6 +8,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_stat
 use super::{draft, ready_made, sharing};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::documents::use_documents;
+use crate::pages::assignment::shelf::{self, Shelf};
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button};
 use crate::state::use_app;
@@ -18,6 +20,8 @@ enum State {
     Failed(String),
     /// Waiting for confirmation, because opening this assignment would discard unsaved changes.
     Confirm(Assignment),
+    /// Waiting for confirmation, because this version of the draft may be an older one.
+    ConfirmVersion(Assignment),
 }
 
 #[derive(Properties, PartialEq)]
@@ -51,17 +55,12 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
         replace(copy)
     });
     use_store();
-    let restored = draft::slot().restored().get().filter(|it| !it.items.is_empty()).map(|it| {
-        let label = format!("{}{}", tr!(language, "Open from backup: "), it.title);
-        let set_state = set_state.clone();
-        button("", &label, move || set_state.emit(replace((*it).clone())))
-    });
     let onclose = set_state.reform(|()| State::Idle);
     html! {
         <>
             { button("", tr!(language, "New"), move || start_new.emit(())) }
             { button("", tr!(language, "Duplicate" as composer), move || duplicate.emit(())) }
-            { restored }
+            <Shelf onopen={set_state.reform(replace)} />
             <FileButton
                 label={tr!(language, "Open assignment definition")}
                 accept=".toml,.txt,text/plain"
@@ -72,6 +71,9 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
             }
             if let State::Confirm(replacement) = &*state {
                 { confirmation_dialog(replacement, &onclose, language) }
+            }
+            if let State::ConfirmVersion(replacement) = &*state {
+                { version_dialog(replacement, &onclose, language) }
             }
         </>
     }
@@ -99,11 +101,24 @@ fn open(text: &str, onadd: &Callback<Content>, language: Language) -> Result<Sta
 }
 
 fn replace(assignment: Assignment) -> State {
+    if !draft::get().is_blank() && draft::get().is_other_version_of(&assignment) {
+        return State::ConfirmVersion(assignment);
+    }
     if draft::has_unsaved_changes() && *draft::get() != assignment {
         return State::Confirm(assignment);
     }
-    draft::replace(assignment);
+    draft::slot().set(assignment);
     State::Idle
+}
+
+fn version_dialog(replacement: &Assignment, onclose: &Callback<()>, language: Language) -> Html {
+    let new = replacement.clone();
+    let onanswer = onclose.reform(move |is_confirmed: bool| {
+        if is_confirmed {
+            shelf::replace(COMPOSED, &new);
+        }
+    });
+    shelf::version_dialog(&draft::get(), replacement, &onanswer, language)
 }
 
 fn confirmation_dialog(
@@ -117,7 +132,7 @@ fn confirmation_dialog(
             if saves {
                 draft::save_file();
             }
-            draft::replace(replacement.clone());
+            draft::slot().set(replacement.clone());
             onclose.emit(());
         }
     };
@@ -127,8 +142,9 @@ fn confirmation_dialog(
             <p>
                 { tr!(
                     language,
-                    "The assignment has unsaved changes. You need the assignment definition file \
-                     for grading.",
+                    "The draft “{title}” has changes that are not saved in a file, and continuing \
+                     deletes it from this page. You need the file for grading.",
+                    title = draft::get().title,
                 ) }
             </p>
             <div class="buttons">

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use quorate_assignment::{
     Decision, Decisions, Error, Gradebook, Input, InputRole, LabJob, LabResult,
-    PublishedAssignment, Row, apply_imported,
+    PublishedAssignment, Row,
 };
 use quorate_core::Language;
 use yew::platform::spawn_local;
@@ -50,10 +50,10 @@ pub(super) fn clear(assignment_key: &str) {
 }
 
 /// Returns the saved decisions, updated with those in imported files.
-fn merge_imported(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
+fn merge_imported(slot: &StorageSlot<Pairs>, gradebook: &Gradebook) -> Decisions {
     let mut decisions = load(slot);
-    apply_imported(&mut decisions, edits);
-    if !edits.is_empty() {
+    gradebook.apply_imported(&mut decisions);
+    if decisions != load(slot) {
         slot.set(decisions.clone().into_iter().collect());
     }
     decisions
@@ -69,6 +69,8 @@ fn lab_key(job: &LabJob) -> String {
 pub(super) struct GradebookHandle {
     gradebook: Rc<RefCell<Gradebook>>,
     decisions: StorageSlot<Pairs>,
+    /// The stored decisions that the gradebook has applied.
+    applied: Rc<RefCell<Decisions>>,
     lab_results: StorageSlot<LabResults>,
     /// The indexes of the lab jobs that have not run yet.
     pending_labs: Rc<RefCell<BTreeSet<usize>>>,
@@ -98,7 +100,22 @@ impl GradebookHandle {
         self.save(changes.clone());
     }
 
+    /// Applies the decisions that another tab or an import has stored.
+    pub(super) fn catch_up(&self) {
+        let stored = load(&self.decisions);
+        let applied = self.applied.replace(stored.clone());
+        if applied == stored {
+            return;
+        }
+        // An empty text withdraws a decision that is no longer stored.
+        let withdrawn = applied.into_keys().map(|key| (key, String::new()));
+        self.gradebook.borrow_mut().restore(withdrawn.chain(stored).collect());
+        while self.gradebook.borrow_mut().step() {}
+        notify();
+    }
+
     fn save(&self, changes: Decisions) {
+        self.applied.borrow_mut().extend(changes.clone());
         let mut decisions = load(&self.decisions);
         decisions.extend(changes);
         self.decisions.set(decisions.into_iter().collect());
@@ -221,13 +238,15 @@ async fn grade(
     let key = storage_key(&published.student_copy().id);
     let decisions = decisions_slot(&key);
     gradebook.withhold_missing();
-    gradebook.restore(merge_imported(&decisions, gradebook.imported_decisions()));
+    let applied = merge_imported(&decisions, &gradebook);
+    gradebook.restore(applied.clone());
     while gradebook.step() {
         slicer.checkpoint(|| set(GradingState::Running(gradebook.progress()))).await?;
     }
     let book = GradebookHandle {
         gradebook: Rc::new(RefCell::new(gradebook)),
         decisions,
+        applied: Rc::new(RefCell::new(applied)),
         lab_results: lab_results_slot(&key),
         pending_labs: Rc::default(),
     };

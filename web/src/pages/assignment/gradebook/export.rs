@@ -1,6 +1,6 @@
 //! The export buttons, and the dialog that shows the effect of an export on the LMS.
 
-use quorate_assignment::{CsvFormat, Gradebook, GroupKind};
+use quorate_assignment::{CsvFormat, GroupKind};
 use quorate_core::{Language, Phrase, phrase, tr};
 use yew::{Callback, Html, component, html, use_state_eq};
 
@@ -21,7 +21,10 @@ const fn label(format: CsvFormat) -> &'static Phrase<0> {
     }
 }
 
-fn download(gradebook: &Gradebook, format: CsvFormat) {
+fn download(book: &GradebookHandle, format: CsvFormat) {
+    // A tab that was suspended may have missed the `storage` event.
+    book.catch_up();
+    let gradebook = book.read();
     let suffix = match format {
         CsvFormat::Full => "grades.csv",
         CsvFormat::Moodle => "moodle.csv",
@@ -49,7 +52,7 @@ pub(super) fn ExportButtons(ResultsProps { book }: &ResultsProps) -> Html {
         <>
             <div class="buttons">
                 { button("is-primary", label(CsvFormat::Full).as_str(language),
-                    move || download(&handle.read(), CsvFormat::Full)) }
+                    move || download(&handle, CsvFormat::Full)) }
                 { for lms_buttons }
             </div>
             if let Some(format) = *previewed {
@@ -89,7 +92,7 @@ fn preview_dialog(
     let missing = missing.map(|it| group(book, it, None, language));
     let (book, close, cancel) = (book.clone(), onclose.clone(), onclose.clone());
     let confirm = move || {
-        download(&book.read(), format);
+        download(&book, format);
         close.emit(());
     };
     html! {

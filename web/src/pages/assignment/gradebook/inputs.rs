@@ -34,7 +34,7 @@ pub(super) fn storage_key(id: &str) -> String {
 }
 
 fn assignment_storage_key(assignment: &Assignment) -> String {
-    storage_key(if assignment.id.trim().is_empty() { &assignment.title } else { &assignment.id })
+    storage_key(assignment.effective_id())
 }
 
 /// Returns the storage slot for an assignment's inputs, or for those added while none is open.
@@ -66,7 +66,7 @@ pub(super) fn adopt_unassigned(assignment: &Assignment) {
 }
 
 fn add(new: Sources) {
-    add_to(selection::current().as_deref(), new);
+    add_to(selection::recipient().as_deref(), new);
 }
 
 fn add_to(assignment: Option<&Assignment>, new: Sources) {
@@ -187,11 +187,7 @@ async fn add_scores(file: File, language: Language) -> Vec<String> {
 /// have come from a student, so it must not replace the current assignment's answer key.
 fn open_assignment(new: Assignment, is_batch: bool, language: Language) -> Result<(), String> {
     let current = selection::assignment_slot().get();
-    if is_batch
-        && current.is_some_and(|it| {
-            assignment_storage_key(&it) == assignment_storage_key(&new) && *it != new
-        })
-    {
+    if is_batch && current.is_some_and(|current| current.is_other_version_of(&new)) {
         return Err(tr!(
             language,
             "This file was ignored, because it is a different version of the current assignment \
@@ -331,8 +327,9 @@ fn clear_dialog(
             <p>
                 { tr!(
                     language,
-                    "This deletes the submissions for this assignment, and your scores for them, \
-                     from this browser. Export the CSV first if you still need them.",
+                    "This deletes the rosters and submissions added here, with their lab results \
+                     and your scores, comments and other decisions, from this browser. Export the \
+                     CSV first if you still need them.",
                 ) }
             </p>
             <div class="buttons">

@@ -3,7 +3,7 @@
 
 use quorate_assignment::{Gradebook, Points, Row, RowStatus, Tally};
 use quorate_core::{Language, Phrase, phrase, text, tr};
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect, use_state_eq};
 
 use super::book::GradebookHandle;
 use super::details::Details;
@@ -109,6 +109,8 @@ pub(super) struct ResultsProps {
 pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
     let language = use_app().language();
     use_store();
+    let handle = book.clone();
+    use_effect(move || handle.catch_up());
     let view = use_state_eq(|| ResultsView {
         scored_item: None,
         filter: Filter::All,

@@ -1,33 +1,39 @@
 //! Chooses what the gradebook grades: an assignment definition, or a standalone exercise.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use quorate_assignment::Assignment;
+use quorate_assignment::backup::keys::GRADED;
 use quorate_catalog::BuiltinExercise;
 use quorate_core::{Language, phrase, tr};
 use quorate_scenario::decode;
 use yew::platform::spawn_local;
-use yew::{Html, component, html, use_state_eq};
+use yew::{Callback, Html, component, html, use_state_eq};
 
 use super::inputs::{Importer, adopt_unassigned};
 use crate::pages::assignment::composer::draft;
 use crate::pages::assignment::publishing::source_needs;
-use crate::pages::assignment::store::StorageSlot;
+use crate::pages::assignment::shelf::{self, Shelf};
+use crate::pages::assignment::store::{StorageSlot, notify};
 use crate::pages::assignment::view::{alert, button, points_label, warning};
 use crate::platform::browser;
 use crate::simulator::exercise::LIBRARY;
 use crate::state::{AssignmentPage, GalleryPage, Route, use_app};
 use crate::widgets::{SubmitButton, TextBox};
 
+/// The assignment that was graded before the current one, which one click reopens.
+const PREVIOUS: &str = "quorate-gradebook-assignment-previous";
+
+thread_local! {
+    /// A stored version of an assignment, and the version that opens if the teacher confirms.
+    static UNCONFIRMED: RefCell<Option<[Rc<Assignment>; 2]>> = const { RefCell::new(None) };
+}
+
 /// Returns the storage slot for the assignment that is being graded. This slot is separate from the
 /// composer's draft, so that the teacher can prepare the next assignment in the meantime.
 pub(super) fn assignment_slot() -> StorageSlot<Assignment> {
-    StorageSlot::new("quorate-gradebook-assignment")
-}
-
-/// Keeps the assignment that was replaced last, so that checking an exercise loses no answer key.
-fn previous_slot() -> StorageSlot<Assignment> {
-    StorageSlot::new("quorate-gradebook-assignment-previous")
+    StorageSlot::new(GRADED)
 }
 
 /// Returns the open assignment. [`GalleryPage::Grading`] is the gradebook without one.
@@ -39,8 +45,38 @@ fn is_closed() -> bool {
     GalleryPage::from_route(&Route::parse(&browser::fragment(), "")) == Some(GalleryPage::Grading)
 }
 
-/// Opens an assignment, and gives it its submissions that were added while none was open.
+/// Returns the assignment to which new submissions belong.
+pub(super) fn recipient() -> Option<Rc<Assignment>> {
+    UNCONFIRMED.with_borrow(Clone::clone).map(|[_, new]| new).or_else(current)
+}
+
+/// Opens an assignment. If this browser has another version, the teacher must confirm first,
+/// because an older answer key would change the grades.
 pub(in crate::pages::assignment) fn open(assignment: Assignment) {
+    let graded = assignment_slot().get();
+    let is_graded = graded.as_ref().is_some_and(|graded| graded.to_file() == assignment.to_file());
+    let mut stored = graded.into_iter().chain(shelf::all());
+    match stored.find(|stored| stored.is_other_version_of(&assignment)) {
+        Some(stored) if !is_graded => {
+            UNCONFIRMED.set(Some([stored, Rc::new(assignment)]));
+            notify();
+        }
+        _ => open_confirmed(assignment),
+    }
+}
+
+fn version_dialog(language: Language) -> Option<Html> {
+    let [stored, new] = UNCONFIRMED.with_borrow(Clone::clone)?;
+    let onanswer = Callback::from(|is_confirmed: bool| match UNCONFIRMED.take() {
+        Some([_, new]) if is_confirmed => open_confirmed(Rc::unwrap_or_clone(new)),
+        _ => notify(),
+    });
+    Some(shelf::version_dialog(&stored, &new, &onanswer, language))
+}
+
+/// Opens an assignment, and gives it its submissions that were added while none was open.
+fn open_confirmed(assignment: Assignment) {
+    UNCONFIRMED.set(None);
     if current().is_none() {
         adopt_unassigned(&assignment);
     }
@@ -48,10 +84,12 @@ pub(in crate::pages::assignment) fn open(assignment: Assignment) {
 }
 
 fn reopen(assignment: Assignment) {
-    if let Some(old) = assignment_slot().get().filter(|old| old.id != assignment.id) {
-        previous_slot().set(Rc::unwrap_or_clone(old));
+    if let Some(old) = assignment_slot().get()
+        && old.effective_id() != assignment.effective_id()
+    {
+        shelf::replace(PREVIOUS, &old);
     }
-    assignment_slot().set(assignment);
+    shelf::replace(GRADED, &assignment);
     if is_closed() {
         browser::set_fragment(&AssignmentPage::Gradebook.fragment());
     }
@@ -62,8 +100,7 @@ pub(super) fn card(current: Option<&Assignment>, importer: &Importer, language: 
     let draft_differs = draft.as_ref().zip(current).is_some_and(|(draft, it)| draft.id == it.id);
     let stored = [
         (phrase!("Reopen: "), assignment_slot().get(), reopen as fn(Assignment)),
-        (phrase!("Reopen: "), previous_slot().get(), reopen),
-        (phrase!("Open from backup: "), assignment_slot().restored().get(), open),
+        (phrase!("Reopen: "), StorageSlot::new(PREVIOUS).get(), reopen),
         (phrase!("Use the draft: "), draft, open),
     ];
     let stored = stored.into_iter().filter_map(|(prefix, assignment, choose)| {
@@ -94,6 +131,7 @@ pub(super) fn card(current: Option<&Assignment>, importer: &Importer, language: 
             <div class="buttons">
                 { importer.open_definition_button(language) }
                 { for stored }
+                <Shelf onopen={Callback::from(open)} />
                 if current.is_some() {
                     <a class="button is-quiet" href={GalleryPage::Grading.fragment()}>
                         { tr!(language, "Grade something else") }
@@ -103,6 +141,7 @@ pub(super) fn card(current: Option<&Assignment>, importer: &Importer, language: 
             if current.is_none() {
                 <ExerciseForm />
             }
+            { version_dialog(language) }
         </section>
     }
 }

@@ -7,6 +7,7 @@ mod item;
 mod open_item;
 mod question;
 mod submit;
+mod version;
 mod work;
 
 use std::cell::Cell;
@@ -35,6 +36,7 @@ use item::ItemCard;
 pub(super) use open_item::{OpenItem, ReturnLink, SavedSolution};
 pub(super) use question::{choice_list, correct_answer};
 use submit::SubmitDialog;
+use version::VersionNotice;
 pub(super) use work::{PREVIEW_OPTION, SavedWork, saved_assignments};
 
 thread_local! {
@@ -56,18 +58,26 @@ pub(super) fn StudentPage(StudentPageProps { query }: &StudentPageProps) -> Html
     let opened = use_memo(query.clone(), |query| {
         StudentCopy::read(query).map(|copy| {
             let work = SavedWork::new(&copy, query.contains(PREVIEW_OPTION));
-            work.open(&copy);
-            (work, copy)
+            let previous = work.open(&copy);
+            (work, copy, previous)
         })
     });
     match &*opened {
-        Ok((work, copy)) => {
+        Ok((work, copy, previous)) => {
             // The user may have cleared the browser's storage.
             if work.slot().get().is_none() {
                 work.open(copy);
             }
             let Some(progress) = work.slot().get() else { return Html::default() };
-            html! { <Overview work={work.clone()} {progress} /> }
+            html! {
+                <>
+                    if !work.is_preview() {
+                        <VersionNotice work={work.clone()} current={progress.copy.clone()}
+                            linked={copy.clone()} previous={previous.clone()} />
+                    }
+                    <Overview work={work.clone()} {progress} />
+                </>
+            }
         }
         Err(error) => html! {
             <>

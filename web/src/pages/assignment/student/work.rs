@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use quorate_assignment::backup::Documents;
+use quorate_assignment::backup::keys::WORK;
 use quorate_assignment::{Answer, Progress, StudentCopy};
 use quorate_core::Language;
 
@@ -11,7 +13,6 @@ use crate::pages::assignment::{CATALOG, labs, lessons};
 use crate::platform::browser;
 use crate::state::{AppAction, Dispatcher, Route};
 
-const KEY_PREFIX: &str = "quorate-work-v1:";
 /// The storage key suffix that separates a teacher's preview from student work in the same browser.
 const PREVIEW_SUFFIX: &str = "-preview";
 /// The query parameter that marks a page as a teacher's preview.
@@ -24,7 +25,7 @@ pub(in crate::pages::assignment) struct SavedWork {
 }
 
 impl SavedWork {
-    pub(super) fn new(copy: &StudentCopy, is_preview: bool) -> Self {
+    pub(in crate::pages::assignment) fn new(copy: &StudentCopy, is_preview: bool) -> Self {
         Self { key: copy.storage_key() + if is_preview { PREVIEW_SUFFIX } else { "" } }
     }
 
@@ -41,16 +42,27 @@ impl SavedWork {
     }
 
     pub(in crate::pages::assignment) fn slot(&self) -> StorageSlot<Progress> {
-        StorageSlot::new(format!("{KEY_PREFIX}{}", self.key))
+        StorageSlot::new(format!("{WORK}{}", self.key))
     }
 
-    /// Initializes the saved progress, or migrates it to this version of the assignment.
-    pub(super) fn open(&self, copy: &StudentCopy) {
-        match self.slot().get() {
-            Some(progress) if progress.copy == *copy => {}
-            Some(_) => self.slot().update(|progress| progress.update(copy.clone())),
-            None => self.slot().set(Progress::new(copy.clone())),
+    /// Returns the documents to import in order to merge `progress` into this work.
+    pub(super) fn as_file(&self, progress: &Progress) -> Rc<Documents> {
+        Rc::new(Documents::from([(format!("{WORK}{}", self.key), progress.write())]))
+    }
+
+    /// Initializes the saved progress, or migrates it to this version of the assignment. Returns
+    /// the version that this replaces.
+    pub(super) fn open(&self, copy: &StudentCopy) -> Option<StudentCopy> {
+        let Some(saved) = self.slot().get() else {
+            self.slot().set(Progress::new(copy.clone()));
+            return None;
+        };
+        // An old tab must not undo a correction, but a preview always shows the teacher's draft.
+        if saved.copy == *copy || (saved.has_replaced(copy) && !self.is_preview()) {
+            return None;
         }
+        self.slot().update(|progress| progress.update(copy.clone()));
+        Some(saved.copy.clone())
     }
 
     pub(in crate::pages::assignment) fn update_answer(
@@ -97,7 +109,7 @@ impl SavedWork {
 /// Returns the assignments that have been opened in this browser, sorted by title.
 pub(in crate::pages::assignment) fn saved_assignments() -> Vec<Rc<Progress>> {
     let keys = browser::storage_keys().into_iter();
-    let keys = keys.filter(|key| key.starts_with(KEY_PREFIX) && !key.ends_with(PREVIEW_SUFFIX));
+    let keys = keys.filter(|key| key.starts_with(WORK) && !key.ends_with(PREVIEW_SUFFIX));
     let mut all: Vec<Rc<Progress>> = keys.filter_map(|key| StorageSlot::new(key).get()).collect();
     all.sort_by(|left, right| left.copy.title.cmp(&right.copy.title));
     all

@@ -1,0 +1,201 @@
+//! Describes two versions of a document, so that the user can choose between them.
+
+use std::collections::BTreeSet;
+
+use quorate_assignment::backup::{Difference, StepCode, keys};
+use quorate_assignment::{Answer, Assignment, Progress, Response, StudentCopy, Task};
+use quorate_core::{Language, tr};
+use yew::{Html, html};
+
+use crate::pages::assignment::view::points_label;
+use crate::pages::assignment::{CATALOG, labs};
+
+/// The number of lines shown of a program or a definition. Both versions of these are kept.
+const LINES_MAX: usize = 6;
+const LINE_CHARACTERS_MAX: usize = 100;
+
+/// Renders the lines that describe one version.
+pub(in crate::pages::assignment) fn excerpt(lines: &[String]) -> Html {
+    html! { <span class="version-excerpt user-text">{ lines.join("\n") }</span> }
+}
+
+/// Returns the name of the item that differs, and the lines that describe each version.
+pub(super) fn describe(difference: &Difference, language: Language) -> (String, [Vec<String>; 2]) {
+    let heading = |title: &str, subject: &str| format!("{title} · {subject}");
+    match difference {
+        Difference::Student(work) => (
+            heading(&work[0].copy.title, tr!(language, "Student ID")),
+            work.each_ref().map(|work| student_lines(work, language)),
+        ),
+        Difference::Name(title, names) => {
+            (heading(title, tr!(language, "Name")), names.clone().map(|name| vec![name]))
+        }
+        Difference::Version(copies) => (
+            heading(&copies[0].title, tr!(language, "Version of the assignment")),
+            compare(&**copies, |own, other| version_lines(own, other, language)),
+        ),
+        Difference::Answer(copy, id, answers) => {
+            let tasks = tasks(copy, language);
+            let task = tasks.iter().find(|task| task.id == *id);
+            (
+                heading(&copy.title, &item_name(copy, &tasks, id, language)),
+                compare(&**answers, |own, other| answer_lines(own, other, task, language)),
+            )
+        }
+        Difference::Code(step, code) => (
+            labs::title(step, language),
+            compare(code, |own, other| code_lines(own, other, language)),
+        ),
+        Difference::Definition(key, versions) => {
+            let page = match key.as_str() {
+                keys::GRADED => tr!(language, "Gradebook"),
+                _ => tr!(language, "Create an assignment"),
+            };
+            (
+                heading(&versions[0].title, page),
+                compare(&**versions, |own, other| definition_lines(own, other, language)),
+            )
+        }
+    }
+}
+
+/// Says what happens to the version that is not chosen.
+pub(super) fn consequence(difference: &Difference, language: Language) -> &'static str {
+    match difference {
+        Difference::Student(_) => tr!(
+            language,
+            "The work of two students is never mixed. Choosing the file deletes this browser's \
+             answers to this assignment. The other student's lab code is kept as a draft."
+        ),
+        Difference::Name(..) | Difference::Answer(..) => {
+            tr!(language, "Choosing the file deletes the version in this browser.")
+        }
+        Difference::Version(_) => {
+            tr!(language, "Choose the version that your teacher shared last.")
+        }
+        Difference::Code(..) => tr!(language, "The other code is kept as a draft."),
+        Difference::Definition(..) => {
+            tr!(language, "The other version is kept under “Stored assignments”.")
+        }
+    }
+}
+
+fn compare<T>([local, file]: &[T; 2], lines: impl Fn(&T, &T) -> Vec<String>) -> [Vec<String>; 2] {
+    [lines(local, file), lines(file, local)]
+}
+
+/// There are no tasks if a custom protocol has not loaded. Items are then named by number.
+fn tasks(copy: &StudentCopy, language: Language) -> Vec<Task> {
+    copy.tasks("", &CATALOG, language).unwrap_or_default()
+}
+
+fn item_name(copy: &StudentCopy, tasks: &[Task], id: &str, language: Language) -> String {
+    let Some(index) = copy.position(id) else { return tr!(language, "A removed item").into() };
+    let title = match tasks.get(index) {
+        Some(Task { activity: None, questions, .. }) if questions.len() == 1 => {
+            questions[0].question.text.as_str()
+        }
+        Some(task) => task.title.as_str(),
+        None => "",
+    };
+    format!("{}. {}", index + 1, shorten(title))
+}
+
+fn student_lines(Progress { copy, submission, .. }: &Progress, language: Language) -> Vec<String> {
+    let tasks = tasks(copy, language);
+    let mut answered = Vec::from_iter(submission.answers.iter());
+    answered.retain(|(_, answer)| !answer.is_empty());
+    answered.sort_by_key(|(id, _)| copy.position(id));
+    let mut lines = vec![format!("{} {}", submission.student_id, submission.name)];
+    lines.extend(answered.iter().map(|(id, _)| item_name(copy, &tasks, id, language)));
+    lines
+}
+
+/// Lists the parts of a student's version of an assignment that `other` lacks.
+pub(in crate::pages::assignment) fn version_lines(
+    own: &StudentCopy,
+    other: &StudentCopy,
+    language: Language,
+) -> Vec<String> {
+    let tasks = tasks(own, language);
+    let mut lines = vec![format!("{} · {}", own.title, points_label(own.total(), language))];
+    lines.extend(differing_lines(&own.instructions, &other.instructions));
+    lines.extend(own.items_not_in(other).iter().map(|id| item_name(own, &tasks, id, language)));
+    lines
+}
+
+/// Lists the lines of a definition that `other` lacks.
+pub(in crate::pages::assignment) fn definition_lines(
+    own: &Assignment,
+    other: &Assignment,
+    language: Language,
+) -> Vec<String> {
+    let total = points_label(own.items.iter().map(|item| item.points).sum(), language);
+    let mut lines = vec![format!("{} · {total}", own.title)];
+    lines.extend(differing_lines(&own.to_file(), &other.to_file()));
+    lines
+}
+
+fn code_lines(own: &StepCode, other: &StepCode, language: Language) -> Vec<String> {
+    let status = match own.passing {
+        Some(_) => tr!(language, "Passed the tests"),
+        None => tr!(language, "Has not passed the tests"),
+    };
+    let [own, other] = [own, other].map(|step| step.programs().next().unwrap_or_default());
+    [vec![status.to_owned()], differing_lines(own, other)].concat()
+}
+
+fn answer_lines(
+    own: &Answer,
+    other: &Answer,
+    task: Option<&Task>,
+    language: Language,
+) -> Vec<String> {
+    let mut lines = differing_lines(&own.source, &other.source);
+    if let Some(solution) = &own.solution {
+        let status =
+            if own.finished { tr!(language, "Solved") } else { tr!(language, "In progress") };
+        lines.extend([status.to_owned(), shorten(&Vec::from_iter(solution.entries()).join(", "))]);
+    }
+    let questions = task.map(|task| task.questions.as_slice()).unwrap_or_default();
+    for (index, response) in own.responses.iter().enumerate() {
+        if response == other.response(index) {
+            continue;
+        }
+        let question = questions.get(index).map(|entry| &entry.question);
+        if questions.len() > 1 {
+            lines.extend(question.map(|question| shorten(&question.text)));
+        }
+        match response {
+            Response::None => {}
+            Response::Text(text) => lines.push(text.clone()),
+            Response::Choices(choices) => lines.extend(choices.iter().map(|choice| {
+                let text = question.and_then(|question| question.choices.get(*choice));
+                text.cloned().unwrap_or_else(|| choice.saturating_add(1).to_string())
+            })),
+        }
+    }
+    lines
+}
+
+/// Returns the first lines of `own` that differ from `other`.
+fn differing_lines(own: &str, other: &str) -> Vec<String> {
+    // Skip the common start and end. Otherwise, they could hide a line such as `answer = 3`.
+    let [own, other] = [own, other].map(|text| Vec::from_iter(text.lines().map(str::trim)));
+    let start = own.iter().zip(&other).take_while(|(left, right)| left == right).count();
+    let ends = own[start..].iter().rev().zip(other[start..].iter().rev());
+    let end = ends.take_while(|(left, right)| left == right).count();
+    let known = BTreeSet::from_iter(&other[start..other.len() - end]);
+    let mut differing =
+        own[start..own.len() - end].iter().filter(|line| !line.is_empty() && !known.contains(line));
+    let mut lines = Vec::from_iter(differing.by_ref().take(LINES_MAX).map(|line| shorten(line)));
+    lines.extend(differing.next().map(|_| "…".to_owned()));
+    lines
+}
+
+fn shorten(text: &str) -> String {
+    match text.char_indices().nth(LINE_CHARACTERS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
