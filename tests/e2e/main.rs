@@ -81,6 +81,7 @@ mod links;
 mod loading;
 mod manual_delivery;
 mod manual_images;
+mod merging;
 mod next_click;
 mod offline;
 mod page;

@@ -1,0 +1,181 @@
+//! Tests in which two copies of the same work meet: two tabs, or a browser and a file.
+
+use crate::assignments::{
+    QUESTIONS, canvas_grades, enter_student_details, go_to, open, restore, student_link, submit,
+};
+use crate::exercises::set_field;
+use crate::page::Page;
+use crate::progress::drop_file;
+use crate::sharing::download;
+
+const LAB_AND_ESSAY: &str = "version = 1\ntitle = 'Homework'\n[[item]]\nlab = 'broadcast/2'\n\
+                             [[item]]\ntype = 'text'\nquestion = 'Why retransmit?'";
+
+fn back_up(page: &Page) -> String {
+    go_to(page, "#/gallery/exercises");
+    download(page, "Export progress").1
+}
+
+#[test]
+fn import_keeps_a_passed_lab_and_adds_the_missing_answer() {
+    let link = student_link(LAB_AND_ESSAY);
+    let page = open(&link);
+    page.evaluate("localStorage['quorate-lab-v1:broadcast/2'] = '// started'");
+    page.reload();
+    page.select("textarea").press("Loss");
+    page.find("heading", "1 of 2 done");
+    let (name, progress) = download(&page, "Save progress file");
+    let backup = back_up(&page);
+    page.evaluate(
+        "localStorage.clear(); localStorage['quorate-lab-passed-v1:broadcast/2'] = '// passing'",
+    );
+    go_to(&page, &link);
+    page.find("heading", "1 of 2 done");
+
+    drop_file(&page, "backup.txt", &backup);
+    page.wait_for_text("// started");
+    page.assert_accessible();
+    page.find("button", "Import with these choices").click();
+    page.find("link", "Draft 1");
+    page.find("button", "Close").click();
+    page.find("heading", "2 of 2 done");
+
+    drop_file(&page, &name, &progress);
+    page.find_by_prefix("radio", "In the file").click();
+    page.find("button", "Import with these choices").click();
+    page.find("heading", "1 of 2 done");
+    let draft = page.find("link", "Draft 2").attribute("href");
+    assert_eq!(draft.as_deref(), Some("#/editor/draft/2"));
+    assert_eq!(page.evaluate("return localStorage['quorate-draft-v1:2']"), "// passing");
+    page.find("button", "Start over").click();
+    page.wait_for_text("your code for other steps stay");
+}
+
+fn give_score(page: &Page, score: &str) {
+    go_to(page, "#/assignment/grade");
+    page.find("button", "Grade item 2").click();
+    page.find_by_prefix("textbox", "Score");
+    set_field(page, "Score", score);
+}
+
+fn gradebook_with_score(score: &str) -> Page {
+    let page = open(&student_link(QUESTIONS));
+    enter_student_details(&page, "s1", "Ada");
+    page.select("textarea").press("Pigeonhole");
+    page.find("heading", "1 of 2 done");
+    let submission = submit(&page);
+    go_to(&page, "#/assignment/grade");
+    page.find("heading", "Gradebook");
+    drop_file(&page, "quorums.toml", QUESTIONS);
+    page.wait_for_text("Grade something else");
+    drop_file(&page, "ada.txt", &submission);
+    give_score(&page, score);
+    page
+}
+
+#[test]
+fn export_uses_the_score_from_another_tab() {
+    let page = gradebook_with_score("0.25");
+    page.evaluate(
+        "const other = window.open('about:blank');
+        const key = Object.keys(localStorage).find((key) => key.startsWith('quorate-decisions'));
+        other.localStorage[key] = localStorage[key].replaceAll('0.25', '0.75');
+        other.close();",
+    );
+    assert_eq!(canvas_grades(&page), ["0.75"]);
+}
+
+#[test]
+fn different_score_in_a_backup_is_withheld_until_the_teacher_decides() {
+    let page = gradebook_with_score("0.75");
+    let backup = back_up(&page);
+    give_score(&page, "0.25");
+    restore(&page, &backup);
+    go_to(&page, "#/assignment/grade");
+    assert_eq!(canvas_grades(&page).concat(), "");
+    page.wait_for_text("0.25 | 0.75");
+    give_score(&page, "0.5");
+    restore(&page, &backup);
+    go_to(&page, "#/assignment/grade");
+    assert_eq!(canvas_grades(&page), ["0.5"]);
+}
+
+#[test]
+fn old_link_or_progress_file_does_not_undo_a_correction() {
+    let [old, corrected] = [QUESTIONS, &QUESTIONS.replace("five", "seven")].map(student_link);
+    let page = open(&old);
+    page.select("textarea").press("Pigeonhole");
+    let (name, progress) = download(&page, "Save progress file");
+    go_to(&page, &corrected);
+    page.wait_for_text("seven nodes");
+    go_to(&page, &old);
+    page.reload();
+    page.find("heading", "1 of 2 done");
+    assert!(page.text().contains("seven nodes"), "the old link undid the correction");
+
+    go_to(&page, "#/assignment");
+    page.find("heading", "For students");
+    drop_file(&page, &name, &progress);
+    page.wait_for_text("The file has been imported");
+    page.wait_for_text("seven nodes");
+
+    go_to(&page, &old);
+    page.find("button", "Compare versions").click();
+    page.find("button", "Switch version").click();
+    page.wait_until_gone("button", "Compare versions");
+    page.wait_for_text("five nodes");
+}
+
+#[test]
+fn other_version_of_a_definition_needs_confirmation_and_keeps_the_first() {
+    for fragment in ["#/assignment/compose", "#/assignment/grade"] {
+        let page = open(fragment);
+        page.wait_for_text("Open assignment definition");
+        drop_file(&page, "new.toml", &format!("{QUESTIONS}points = 6"));
+        page.wait_for_text("7 points");
+        drop_file(&page, "old.toml", QUESTIONS);
+        page.find("button", "Switch version").click();
+        page.find("button", "Stored assignments").click();
+        page.wait_for_text("7 points");
+        page.find("button", "Open").click();
+        page.find("button", "Switch version").click();
+        page.wait_until_gone("button", "Switch version");
+        page.wait_for_text("7 points");
+    }
+}
+
+#[test]
+fn backup_includes_code_that_could_not_be_stored() {
+    let page = open("#/editor/labs/broadcast/1");
+    crate::editor::wait_for_initial_code(&page);
+    page.evaluate("Storage.prototype.setItem = () => { throw new DOMException('full') }");
+    crate::editor::paste(&page, "// unsaved");
+    page.wait_for_text("Browser storage is unavailable or full");
+    assert!(back_up(&page).contains("// unsaved"));
+}
+
+#[test]
+fn replaced_lab_code_remains_as_a_draft() {
+    let page = open("#/editor/labs/broadcast/1");
+    crate::editor::wait_for_initial_code(&page);
+    crate::editor::paste(&page, "// mine");
+    page.find("button", "Reset step").click();
+    page.find("button", "Replace").click();
+    page.find("link", "Draft 1");
+    assert_eq!(page.evaluate("return localStorage['quorate-draft-v1:1']"), "// mine");
+}
+
+#[test]
+fn opening_a_file_over_a_script_that_has_no_link_can_be_undone() {
+    // Irregular values keep the script too long for a compressed link.
+    let request = |index: u64| format!("{} X L S{}\n", 1 + index / 3, index.pow(3) % 9_973);
+    let requests: String = (0..1_990).map(request).collect();
+    let page = open("#/gallery");
+    for end in [900, 950] {
+        drop_file(&page, "run.txt", &format!("raft n3 c2 x1\n{requests}{end} end"));
+        page.wait_for("the run", |state| state["time"] == end);
+    }
+    assert!(page.url().ends_with("#/lab"), "the script should have no link");
+    page.find("button", "Undo").click();
+    page.wait_for("the first run", |state| state["time"] == 900);
+}
