@@ -7,6 +7,7 @@ use quorate_assignment::{
     Answer, Assignment, Decision, Decisions, Progress, Response, StudentCopy,
 };
 use quorate_test_tiers::seeds;
+use quorate_tests::repository;
 
 use super::classes::Dice;
 use super::common::{grade, grades, publish};
@@ -71,6 +72,10 @@ fn import(store: &mut Documents, file: &Documents, mut choose: impl FnMut() -> S
     merged
 }
 
+fn suggestions(store: &Documents, file: &Documents) -> Vec<Side> {
+    merge(store, file, &Choices::new()).conflicts.iter().map(|conflict| conflict.side).collect()
+}
+
 fn no_question() -> Side {
     panic!("the import should ask nothing")
 }
@@ -115,7 +120,7 @@ fn random_edit(
         }
         6 => edit_work(store, |work| work.update(versions[dice.below(versions.len())].clone())),
         7 => edit_work(store, |work| {
-            work.submission.student_id = dice.pick(&["s1", "S1", "s2"]).into()
+            work.submission.student_id = dice.pick(&["s1", "S1", "s2"]).into();
         }),
         8 => {
             let id = dice.pick(&["x", "y"]).into();
@@ -149,7 +154,7 @@ fn random_imports_lose_only_what_the_user_rejected() {
                     let merged = import(store, file, || dice.pick(&[Side::Local, Side::File]));
                     let lost = &(&before - &written(store)) - &rejected(&merged);
                     assert!(lost.is_empty(), "seed {seed}, step {step}: lost {lost:?}");
-                    let again = import(store, file, || Side::Local);
+                    let again = merge(store, file, &Choices::new());
                     assert_eq!(again.changes, [], "seed {seed}, step {step}");
                 }
                 _ => settled.extend(random_edit(store, format!("<{step}>"), &versions, &mut dice)),
@@ -179,21 +184,23 @@ fn answers_to_different_questions_of_one_item_are_combined() {
     answer(&mut store, "a", "first");
     let responses = ["first", "second"].map(|text| Response::Text(text.into())).to_vec();
     edit_work(&mut file, |work| {
-        work.submission.answer_mut("a").set_response(1, responses[1].clone())
+        work.submission.answer_mut("a").set_response(1, responses[1].clone());
     });
     import(&mut store, &file, no_question);
     assert_eq!(work(&store).submission.answers["a"], Answer { responses, ..Answer::default() });
 }
 
 #[test]
-fn correction_wins_in_both_directions() {
-    let old = new_store(&version("a"));
-    let mut corrected = old.clone();
-    edit_work(&mut corrected, |work| work.update(version("ab")));
-    for (mut store, file) in [(old.clone(), &corrected), (corrected.clone(), &old)] {
-        import(&mut store, file, no_question);
-        assert_eq!(work(&store).copy, version("ab"));
-    }
+fn file_switches_the_version_only_after_a_question() {
+    let history = |first, second| {
+        let mut store = new_store(&version(first));
+        edit_work(&mut store, |work| work.update(version(second)));
+        store
+    };
+    let (old, corrected) = (history("a", "a"), history("a", "ab"));
+    assert_eq!(merge(&corrected, &old, &Choices::new()), Merged::default());
+    assert_eq!(suggestions(&old, &corrected), [Side::File]);
+    assert_eq!(suggestions(&corrected, &history("ab", "a")), [Side::Local]);
 }
 
 #[test]
@@ -239,4 +246,90 @@ fn unreadable_document_is_reported_and_replaces_nothing() {
     let merged = import(&mut store, &file, no_question);
     assert_eq!(merged.unreadable, damaged);
     assert_eq!(merged.changes, []);
+}
+
+#[test]
+fn declined_pass_or_finished_answer_is_not_suggested_again() {
+    let [mut store, mut file] = [(STEP, "own"), (PASSED, "other")].map(|(key, text)| {
+        let mut store = new_store(&version("a"));
+        store.insert(key.into(), text.into());
+        edit_work(&mut store, |work| work.submission.answer_mut("a").source = text.into());
+        store
+    });
+    edit_work(&mut file, |work| work.submission.answer_mut("a").finished = true);
+    assert_eq!(suggestions(&store, &file), [Side::File; 2]);
+    import(&mut store, &file, || Side::Local);
+    assert_eq!(merge(&store, &file, &Choices::new()).changes, []);
+}
+
+#[test]
+fn pass_of_the_edited_code_can_replace_an_older_pass() {
+    let [mut store, file] = ["older", "edited"].map(|passed| {
+        Documents::from([(STEP.into(), "edited".into()), (PASSED.into(), passed.into())])
+    });
+    import(&mut store, &file, || Side::File);
+    assert_eq!([&store[PASSED], &store["quorate-draft-v1:1"]], ["edited", "older"]);
+}
+
+fn score(text: &str) -> Decisions {
+    Decisions::from([("score 1 student s1".into(), text.into())])
+}
+
+#[test]
+fn regrade_after_an_agreement_is_a_new_question() {
+    let (mut store, mut file) = (Documents::new(), Documents::new());
+    for (other, questions) in [("2", 1), ("2", 0), ("1", 0), ("2", 1)] {
+        decide(&mut store, score("1"));
+        decide(&mut file, score(other));
+        assert_eq!(import(&mut store, &file, no_question).disagreements.len(), questions);
+    }
+}
+
+#[test]
+fn score_from_an_earlier_release_is_marked_for_comparison_unless_it_was_converted() {
+    let key = "quorate-scores-v1:a";
+    for is_converted in [false, true] {
+        let mut store = Documents::new();
+        decide(&mut store, score("1"));
+        let mut file = if is_converted { store.clone() } else { Documents::new() };
+        file.insert(key.into(), r#"[["f00d","2"]]"#.into());
+        import(&mut store, &file, no_question);
+        assert_eq!(store[key].contains(r#"["pending f00d","2"]"#), !is_converted);
+    }
+}
+
+#[test]
+fn answers_and_decisions_that_were_set_aside_are_merged() {
+    let [mut file, aside] = ["a", "b"].map(|item| {
+        let mut store = new_store(&version("ab"));
+        answer(&mut store, item, item);
+        decide(&mut store, score(item));
+        store
+    });
+    file.extend(aside.into_iter().map(|(key, text)| (format!("restored-{key}"), text)));
+    let mut store = Documents::new();
+    assert_eq!(import(&mut store, &file, no_question).disagreements.len(), 1);
+    assert_eq!(Vec::from_iter(work(&store).submission.answers.keys()), ["a", "b"]);
+    assert_eq!(Vec::from_iter(store.keys()), [DECISIONS, WORK]);
+}
+
+#[test]
+fn released_backup_keeps_its_settled_questions() {
+    let path = repository().join("tests/released/progress-1.7.0.txt");
+    let text = std::fs::read_to_string(path).expect("the record should exist");
+    let lines = text.lines().map(|line| line.split_once('\t').expect(line));
+    let file: Documents =
+        lines.map(|(key, json)| (key.into(), serde_json::from_str(json).expect(key))).collect();
+    let mut store = Documents::new();
+    let merged = import(&mut store, &file, no_question);
+    assert_eq!(merged.shelved, ["First version"]);
+    assert!(store.keys().eq(file.keys()));
+    assert!(work(&store).has_replaced(&version("a")));
+    assert_eq!(work(&store).declined_answers.len(), 1);
+    assert_eq!(decisions(&store), score("1"));
+
+    // The browser that wrote the backup had already rejected this score.
+    let mut rejected = Documents::new();
+    decide(&mut rejected, score("2"));
+    assert_eq!(merge(&file, &rejected, &Choices::new()), Merged::default());
 }

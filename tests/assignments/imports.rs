@@ -119,3 +119,17 @@ fn editing_an_escaped_comment_adds_no_apostrophes() {
     let book = import(&[&edit(&export(), 3, "Comment for the student", "'- late;' +1 for effort")]);
     assert_eq!(book.decision(2, Decision::Comment), Some("- late; +1 for effort"));
 }
+
+#[test]
+fn spreadsheet_does_not_silently_replace_the_score_from_a_removed_one() {
+    let [new, old] = ["2", "1"].map(|score| edit(&export(), 3, "2. Question [2]", score));
+    for (first, expected) in [(import(&[&new]), "[conflict] 2 | 1"), (import(&[&new, &old]), "1")] {
+        let mut saved = Decisions::new();
+        first.apply_imported(&mut saved);
+        let mut book = import(&[&old]);
+        book.apply_imported(&mut saved);
+        book.restore(saved);
+        while book.step() {}
+        assert_eq!(book.decision(2, Decision::Score(1)), Some(expected));
+    }
+}

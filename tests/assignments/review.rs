@@ -372,3 +372,29 @@ fn combining_accents_do_not_withhold_a_grade() {
     let book = grade_files(&publish(&quiz()), &[roster, ("a.txt", &submission)]);
     assert_eq!(grades(&book), ["3"]);
 }
+
+#[test]
+fn scores_conflict_even_if_only_one_grader_matched_the_submission() {
+    for (other, expected) in [("2", "3"), ("1", "")] {
+        let exports = [("1002", "2"), ("", other)].map(|(student, score)| {
+            let mut book = doubtful_class(&quiz(), None);
+            book.decide(row_from(&book, "b.txt"), Decision::Student, student);
+            let row = row_from(&book, "b.txt");
+            assert_eq!(book.rows()[row].is_matched(), !student.is_empty());
+            book.decide(row, Decision::Score(1), score);
+            text_input("grades.csv", &book.to_csv(CsvFormat::Full), InputRole::Scores)
+        });
+        assert_eq!(grades(&grade_inputs(&publish(&quiz()), exports.into()))[1], expected);
+    }
+}
+
+#[test]
+fn row_is_found_after_a_decision_moves_it() {
+    let mut book = doubtful_class(&quiz(), None);
+    let before = row_from(&book, "b.txt");
+    let identity = book.rows()[before].identity();
+    book.decide(before, Decision::Student, "1002");
+    let after = row_from(&book, "b.txt");
+    assert_ne!(before, after);
+    assert_eq!(book.find_row(before, &identity), Some(after));
+}

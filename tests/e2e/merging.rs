@@ -179,3 +179,101 @@ fn opening_a_file_over_a_script_that_has_no_link_can_be_undone() {
     page.find("button", "Undo").click();
     page.wait_for("the first run", |state| state["time"] == 900);
 }
+
+/// Makes the app's writes fail for keys with this prefix, until `window.isFull` is cleared.
+fn fill_storage(page: &Page, prefix: &str) {
+    page.evaluate(&format!(
+        "window.isFull = true;
+        Storage.prototype.setItem = function (key, value) {{
+            if (window.isFull && key.startsWith('{prefix}')) throw new DOMException('full');
+            this[key] = value;
+        }};"
+    ));
+}
+
+#[test]
+fn stored_lab_code_is_replaced_only_after_its_draft_is_saved() {
+    let page = open("#/editor/labs/broadcast/1");
+    let stored = |key: &str| page.evaluate(&format!("return localStorage['{key}']"));
+    crate::editor::wait_for_initial_code(&page);
+    crate::editor::paste(&page, "// mine");
+    fill_storage(&page, "quorate-draft-v1:");
+    page.find("button", "Reset step").click();
+    page.find("button", "Replace").click();
+    page.wait_for_text("Browser storage is unavailable or full");
+    crate::editor::paste(&page, "// a");
+    assert_eq!(stored("quorate-lab-v1:broadcast/1"), "// mine");
+    page.evaluate("window.isFull = false");
+    crate::editor::paste(&page, "// b");
+    assert_eq!(stored("quorate-draft-v1:1"), "// mine");
+    assert_eq!(stored("quorate-lab-v1:broadcast/1"), "// b");
+}
+
+fn stored_key(page: &Page, prefix: &str) -> String {
+    let script =
+        format!("return Object.keys(localStorage).find((key) => key.startsWith('{prefix}'))");
+    page.evaluate(&script).as_str().expect(prefix).to_owned()
+}
+
+#[test]
+fn unsaved_score_conflicts_with_the_score_from_another_tab() {
+    let page = gradebook_with_score("0.25");
+    let key = stored_key(&page, "quorate-decisions");
+    fill_storage(&page, &key);
+    set_field(&page, "Score", "0.5");
+    page.evaluate(&format!(
+        "localStorage['{key}'] = localStorage['{key}'].replaceAll('0.25', '0.75');
+        dispatchEvent(new Event('storage'));"
+    ));
+    page.wait_for_text("0.75 | 0.5");
+}
+
+#[test]
+fn unsaved_answer_is_merged_with_the_answer_from_another_tab() {
+    let page = open(&student_link(QUESTIONS));
+    page.find("heading", "0 of 2 done");
+    let key = stored_key(&page, "quorate-work");
+    let store = |value: &str| {
+        page.evaluate(&format!(
+            "localStorage['{key}'] = {value}; dispatchEvent(new Event('storage'))"
+        ))
+    };
+    page.evaluate(&format!("window.blank = localStorage['{key}']"));
+    page.select(".number-answer input").press("3");
+    page.find("heading", "1 of 2 done");
+    page.evaluate(&format!("window.answered = localStorage['{key}']"));
+    store("window.blank");
+    page.find("heading", "0 of 2 done");
+    fill_storage(&page, &key);
+    page.select("textarea").press("Pigeonhole");
+    page.find("heading", "1 of 2 done");
+    store("window.answered");
+    page.find("heading", "2 of 2 done");
+}
+
+#[test]
+fn different_score_in_the_backup_of_an_earlier_release_is_a_conflict() {
+    let page = gradebook_with_score("0.25");
+    let key = stored_key(&page, "quorate-decisions").replace("decisions", "scores");
+    // The fingerprint of the student ID, the item ID and the answer.
+    let scores = r#"[["8060b5c89f1b74d5","0.75"]]"#;
+    restore(&page, &format!("{key}\t{scores:?}\n"));
+    go_to(&page, "#/assignment/grade");
+    page.wait_for_text("0.25 | 0.75");
+}
+
+#[test]
+fn keeping_your_work_gives_no_credit_for_the_lessons_of_another_student() {
+    let link =
+        student_link("version = 1\ntitle = 'T'\n[[item]]\nlesson = 'raft/election'\npoints = 2");
+    let page = open(&link);
+    enter_student_details(&page, "s1", "Ada");
+    let backup = back_up(&page) + "raft/election\tfinished\n";
+    page.evaluate("localStorage.clear()");
+    go_to(&page, &link);
+    enter_student_details(&page, "s2", "Bo");
+    drop_file(&page, "backup.txt", &backup);
+    page.find("button", "Import with these choices").click();
+    page.wait_for_text("Progress imported");
+    assert_eq!(page.evaluate("return localStorage['quorate-finished'] ?? ''"), "");
+}

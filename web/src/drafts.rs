@@ -8,7 +8,7 @@ use quorate_assignment::backup::keys::{
     DRAFT, DRAFT_INDEX, DRAFT_RUN, STEP, STEP_PASSED, STEP_TESTS,
 };
 
-use crate::platform::browser::work_storage::{has_unsaved, read, write};
+use crate::platform::browser::work_storage::{has_unsaved, hold_back, read, write};
 
 /// The file extension for Rhai source files.
 pub(crate) const EXTENSION: &str = ".rhai";
@@ -146,6 +146,15 @@ pub(crate) fn step_work(name: &str) -> Option<StepWork> {
 /// Stores the code of a step.
 pub(crate) fn save_step(name: &str, source: &str) {
     write(&step_key(name), Some(source));
+}
+
+/// Keeps a step's code as a draft, and returns its number. The step's stored code is not replaced
+/// until the draft is saved.
+pub(crate) fn copy_step(name: &str, source: &str) -> u32 {
+    let number = import(source);
+    hold_back(&step_key(name));
+    hold_back(&passing_key(name));
+    number
 }
 
 /// Records that `source` passed all tests for a step.

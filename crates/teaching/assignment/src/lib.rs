@@ -45,7 +45,7 @@ pub use gradebook::{
     Change, ChangedField, Column, CsvFormat, Decision, Decisions, Disagreement, ExportPreview,
     FileContent, Flag, FlagKind, Gradebook, Group, GroupKind, Input, InputRole, LabJob, LabResult,
     LinkReport, LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, Transfer,
-    transfers,
+    merge_backup, transfers,
 };
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};

@@ -98,6 +98,9 @@ pub struct Progress {
     /// The hashes of the versions of the assignment that [`Self::update`] has replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub replaced_revisions: BTreeSet<String>,
+    /// The hashes of the answers that an import suggested and the student declined.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub declined_answers: BTreeSet<String>,
 }
 
 impl Submission {
@@ -347,6 +350,7 @@ impl Progress {
             copy,
             changed_items: Vec::new(),
             replaced_revisions: BTreeSet::new(),
+            declined_answers: BTreeSet::new(),
         }
     }
 

@@ -30,3 +30,14 @@ pub(super) fn forget_unfinished(Progress { copy, submission, .. }: &Progress) {
     }
     save_to_storage(CompletedLessons::STORAGE_KEY, &lessons.encode());
 }
+
+/// Returns another student's backup without the completion of this assignment's lessons.
+pub(super) fn omit_from_backup(backup: &str, progress: &Progress) -> String {
+    let mut lines = Vec::from_iter(backup.trim_start_matches('\u{feff}').lines());
+    for task in progress.copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
+        if let Some(Activity::Example(name)) = &task.activity {
+            lines.retain(|line| !line.starts_with(&format!("{name}\t")));
+        }
+    }
+    lines.join("\n")
+}

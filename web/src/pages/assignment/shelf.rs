@@ -97,7 +97,8 @@ pub(super) fn Shelf(props: &ShelfProps) -> Html {
                     <p>
                         { tr!(
                             language,
-                            "Definitions that you replace or import from a backup are kept here.",
+                            "These definitions came from a backup, or were set aside when you \
+                             switched to another one.",
                         ) }
                     </p>
                     { for rows }

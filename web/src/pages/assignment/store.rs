@@ -83,14 +83,14 @@ impl<T: Storable> StorageSlot<T> {
         Self { key: key.into(), value: PhantomData }
     }
 
-    /// Returns the slot in which earlier releases set aside a different value from a backup.
+    /// Returns the slot in which another version of the value waits to be merged.
     pub(super) fn restored(&self) -> Self {
         Self::new(format!("{RESTORED}{}", self.key))
     }
 
     /// Returns the latest value. The same `Rc` is returned until the value changes.
     pub(super) fn get(&self) -> Option<Rc<T>> {
-        work_storage::discard_if_outdated(&self.key);
+        work_storage::set_aside_if_outdated(self.key.trim_start_matches(RESTORED));
         let text = work_storage::read(&self.key);
         CACHE.with_borrow_mut(|cache| {
             if cache.get(&self.key).is_none_or(|cached| cached.text != text) {

@@ -225,10 +225,11 @@ fn confirmation(
                 replace(Document::latest().route(), &dispatcher);
             }
             DestructiveCommand::ReplaceCode(code) => {
-                if let Some(old) = workspace.document().saved_code()
+                if let Document::Step(step) = workspace.document()
+                    && let Some(old) = workspace.document().saved_code()
                     && old.trim_end() != code.trim_end()
                 {
-                    onkeep.emit(drafts::import(&old));
+                    onkeep.emit(drafts::copy_step(&step.to_string(), &old));
                 }
                 workspace.replace_code(code);
             }

@@ -2,7 +2,9 @@
 //! until the page is closed, so that it can still be exported.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use quorate_assignment::backup::keys::{RESTORED, can_be_set_aside, is_copy, is_original};
 
 use super::{load_from_storage, remove_from_storage, save_to_storage, storage_keys};
 
@@ -15,6 +17,8 @@ struct UnsavedChange {
 
 thread_local! {
     static UNSAVED: RefCell<BTreeMap<String, UnsavedChange>> = RefCell::default();
+    /// The keys whose stored values must stay until their copies are saved.
+    static HELD_BACK: RefCell<BTreeSet<String>> = RefCell::default();
 }
 
 /// Returns the latest value, whether or not it was saved.
@@ -25,11 +29,33 @@ pub(crate) fn read(key: &str) -> Option<String> {
 
 /// Sets a value, or deletes it if it is `None`.
 pub(crate) fn write(key: &str, value: Option<&str>) {
+    if HELD_BACK.with_borrow(|held| held.contains(key)) {
+        if !unsaved_keys(is_copy).iter().all(|copy| retry(copy)) {
+            write_to_memory(key, value);
+            return;
+        }
+        HELD_BACK.take();
+    }
     match value {
         Some(value) => save_to_storage(key, value),
         None => remove_from_storage(key),
     }
     write_to_memory(key, value);
+}
+
+/// Keeps later changes to a lab step or an open definition in memory while a copy is unsaved.
+pub(crate) fn hold_back(key: &str) {
+    if is_original(key) && has_unsaved(is_copy) {
+        HELD_BACK.with_borrow_mut(|held| held.insert(key.to_owned()));
+    }
+}
+
+/// Tries to save an unsaved change, and returns true on success.
+fn retry(key: &str) -> bool {
+    if !is_outdated(key) {
+        write(key, read(key).as_deref());
+    }
+    is_saved(key)
 }
 
 fn write_to_memory(key: &str, value: Option<&str>) {
@@ -48,6 +74,7 @@ fn write_to_memory(key: &str, value: Option<&str>) {
 pub(crate) fn write_all(changes: &[(String, Option<String>)]) {
     let mut are_saved = true;
     for (key, value) in changes {
+        hold_back(key);
         if are_saved {
             write(key, value.as_deref());
             are_saved = is_saved(key);
@@ -57,13 +84,31 @@ pub(crate) fn write_all(changes: &[(String, Option<String>)]) {
     }
 }
 
-/// Drops an unsaved change if another tab has stored a value since.
-pub(crate) fn discard_if_outdated(key: &str) {
-    UNSAVED.with_borrow_mut(|unsaved| {
-        if unsaved.get(key).is_some_and(|change| change.base != load_from_storage(key)) {
-            unsaved.remove(key);
+/// True if another tab has stored a value since this tab's unsaved change.
+fn is_outdated(key: &str) -> bool {
+    UNSAVED.with_borrow(|unsaved| {
+        unsaved.get(key).is_some_and(|change| change.base != load_from_storage(key))
+    })
+}
+
+/// Lets another tab's value take the place of an unsaved change. Answers, definitions and decisions
+/// move to a [`RESTORED`] key, where their pages and backups find them.
+pub(crate) fn set_aside_if_outdated(key: &str) {
+    if !is_outdated(key) {
+        return;
+    }
+    let value = UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(key)?.value);
+    if can_be_set_aside(key) {
+        let mut aside = format!("{RESTORED}{key}");
+        while read(&aside).is_some() {
+            aside.insert_str(0, RESTORED);
         }
-    });
+        write_to_memory(&aside, value.as_deref());
+    }
+}
+
+fn unsaved_keys(matches: fn(&str) -> bool) -> Vec<String> {
+    UNSAVED.with_borrow(|unsaved| unsaved.keys().filter(|key| matches(key)).cloned().collect())
 }
 
 /// Returns false if a reload would lose the value.
@@ -78,8 +123,11 @@ pub(crate) fn has_unsaved(matches: fn(&str) -> bool) -> bool {
 
 /// Returns the values whose keys match, including the unsaved ones.
 pub(crate) fn read_all(matches: fn(&str) -> bool) -> BTreeMap<String, String> {
+    for key in unsaved_keys(can_be_set_aside) {
+        set_aside_if_outdated(&key);
+    }
     let mut keys = storage_keys();
-    UNSAVED.with_borrow(|unsaved| keys.extend(unsaved.keys().cloned()));
+    keys.extend(unsaved_keys(matches));
     let mut values = BTreeMap::new();
     for key in keys.into_iter().filter(|key| matches(key)) {
         if let Some(value) = read(&key) {

@@ -82,13 +82,21 @@ impl Merger<'_> {
     fn step(&mut self, name: &str, imported: StepCode) {
         let local = StepCode::read(&self.documents, name);
         let adds_pass = local.passing.is_none() && imported.passing.is_some();
-        // A pass is the only sign of progress that needs no clock.
-        let suggested = if adds_pass || local.is_empty() { Side::File } else { Side::Local };
+        let passes_differ = match (&local.passing, &imported.passing) {
+            (Some(own), Some(other)) => !is_same(own, other),
+            _ => false,
+        };
         let side = if let Some(owner) = self.step_owners.get(name) {
             *owner
-        } else if local.is_empty() || imported.programs().all(|code| local.has(code)) {
-            suggested
+        } else if local.is_empty() {
+            Side::File
+        } else if !passes_differ && imported.programs().all(|code| local.has(code)) {
+            if adds_pass { Side::File } else { Side::Local }
         } else {
+            // A pass is the only sign of progress that needs no clock, but code that is already a
+            // draft may have been declined in an earlier import.
+            let is_new = imported.programs().any(|code| !local.has(code) && !self.had_draft(code));
+            let suggested = if adds_pass && is_new { Side::File } else { Side::Local };
             let difference = Difference::Code(name.into(), [local.clone(), imported.clone()]);
             self.ask(&(name, &local, &imported), suggested, difference)
         };
@@ -103,6 +111,10 @@ impl Merger<'_> {
             chosen.tests_version = chosen.tests_version.or(other.tests_version);
         }
         chosen.write(&mut self.documents, name);
+    }
+
+    fn had_draft(&self, code: &str) -> bool {
+        self.local.iter().any(|(key, draft)| key.starts_with(keys::DRAFT) && is_same(draft, code))
     }
 
     /// Returns the number of a draft with this code and run, which is created if necessary.

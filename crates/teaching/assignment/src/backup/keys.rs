@@ -21,7 +21,15 @@ pub const COMPOSED: &str = "quorate-assignment-draft";
 pub const GRADED: &str = "quorate-gradebook-assignment";
 /// An assignment definition that is not open. Earlier releases accept this key in a backup.
 pub const SHELVED: &str = "quorate-assignment-draft:";
-/// The prefix under which earlier releases set aside an imported document that differed.
+/// A teacher's grading decisions.
+pub const DECISIONS: &str = "quorate-decisions-v1:";
+/// The scores of free-text answers, as earlier releases stored them.
+pub const SCORES: &str = "quorate-scores-v1:";
+/// Within [`SCORES`], the prefix of an imported score that the gradebook has yet to compare with
+/// [`DECISIONS`].
+pub const PENDING_SCORE: &str = "pending ";
+/// The prefix of a document that waits to be merged: an unsaved one that another tab has changed,
+/// or one that an earlier release imported.
 pub const RESTORED: &str = "restored-";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,8 +51,8 @@ const KINDS: [(&str, Kind); 13] = [
     (WORK, Kind::Work),
     (COMPOSED, Kind::Definition),
     (GRADED, Kind::Definition),
-    ("quorate-scores-v1:", Kind::Decisions),
-    ("quorate-decisions-v1:", Kind::Decisions),
+    (SCORES, Kind::Decisions),
+    (DECISIONS, Kind::Decisions),
     ("quorate-lab-results-v2:", Kind::List),
     ("quorate-submissions-v1:", Kind::List),
     ("quorate-shared-v1:", Kind::List),
@@ -63,4 +71,20 @@ pub fn is_document(key: &str) -> bool {
 /// True for the key of an assignment definition that no page has open.
 pub fn is_shelved(key: &str) -> bool {
     kind(key) == Some(Kind::Definition) && key != COMPOSED && key != GRADED
+}
+
+/// True for the keys under which replaced code and definitions are kept.
+pub fn is_copy(key: &str) -> bool {
+    [DRAFT, DRAFT_INDEX, SHELVED].iter().any(|prefix| key.starts_with(prefix))
+}
+
+/// True for the keys of lab steps and open definitions, which are copied before being replaced.
+pub fn is_original(key: &str) -> bool {
+    [STEP, STEP_PASSED, STEP_TESTS].iter().any(|prefix| key.starts_with(prefix))
+        || [COMPOSED, GRADED].contains(&key)
+}
+
+/// True if a second version of this document can wait under [`RESTORED`].
+pub fn can_be_set_aside(key: &str) -> bool {
+    matches!(kind(key), Some(Kind::Work | Kind::Definition | Kind::Decisions))
 }

@@ -7,7 +7,7 @@
 //! | An answer | The user, through a [`Conflict`] | Is dropped |
 //! | A lab step's code | The user | Becomes a draft |
 //! | An assignment definition | The user | Is shelved |
-//! | A student's version of an assignment | The user, unless one replaced the other | Is dropped |
+//! | A student's version of an assignment | The user, unless the file's is outdated | Is dropped |
 //! | A grading decision | The teacher, in the gradebook | Is listed until then |
 
 mod code;
@@ -99,6 +99,8 @@ pub struct Merged {
 }
 
 struct Merger<'a> {
+    /// The documents before the import.
+    local: &'a Documents,
     documents: Documents,
     choices: &'a Choices,
     /// The file's code, by lab step.
@@ -111,6 +113,7 @@ struct Merger<'a> {
 /// Computes the effect of importing `file`. A choice can add or remove other conflicts.
 pub fn merge(local: &Documents, file: &Documents, choices: &Choices) -> Merged {
     let mut merger = Merger {
+        local,
         documents: local.clone(),
         choices,
         steps: code::steps(file),
@@ -121,7 +124,9 @@ pub fn merge(local: &Documents, file: &Documents, choices: &Choices) -> Merged {
         let outcome = match keys::kind(key) {
             Some(Kind::Work) => merger.work(key.trim_start_matches(keys::RESTORED), text),
             Some(Kind::Definition) => merger.definition(key, text),
-            Some(Kind::Decisions) => merger.decisions(key, text),
+            Some(Kind::Decisions) => {
+                merger.decisions(key.trim_start_matches(keys::RESTORED), text, file)
+            }
             Some(Kind::List) => merger.list(key, text),
             Some(Kind::Code) | None => continue,
         };
@@ -138,8 +143,7 @@ fn changes(old: &Documents, new: Documents) -> Vec<(String, Option<String>)> {
     let mut changes: Vec<_> = deleted.map(|key| (key.clone(), None)).collect();
     let written = new.into_iter().filter(|(key, text)| old.get(key) != Some(text));
     changes.extend(written.map(|(key, text)| (key, Some(text))));
-    let copies = [keys::DRAFT, keys::DRAFT_INDEX, keys::SHELVED];
-    changes.sort_by_key(|(key, _)| !copies.iter().any(|prefix| key.starts_with(prefix)));
+    changes.sort_by_key(|(key, _)| !keys::is_copy(key));
     changes
 }
 
@@ -153,13 +157,27 @@ impl Merger<'_> {
         side
     }
 
-    fn decisions(&mut self, key: &str, text: &str) -> Option<()> {
+    fn decisions(&mut self, key: &str, text: &str, file: &Documents) -> Option<()> {
         let read = |text: &str| {
             serde_json::from_str::<Vec<(String, String)>>(text).ok().map(Decisions::from_iter)
         };
         let local = read(self.documents.get(key).map_or("[]", String::as_str))?;
         let mut merged = local.clone();
-        self.result.disagreements.extend(merge_backup(&mut merged, &read(text)?));
+        let imported = read(text)?;
+        self.result.disagreements.extend(merge_backup(&mut merged, &imported));
+        // Only the gradebook can match these scores with decisions. A file that has decisions has
+        // already converted its scores.
+        if let Some(assignment) = key.strip_prefix(keys::SCORES)
+            && let decisions = format!("{}{assignment}", keys::DECISIONS)
+            && self.local.contains_key(&decisions)
+            && !file.contains_key(&decisions)
+        {
+            for (answer, score) in imported {
+                if merged.get(&answer) != local.get(&answer) {
+                    merged.insert(format!("{}{answer}", keys::PENDING_SCORE), score);
+                }
+            }
+        }
         if merged != local {
             self.documents.insert(key.into(), serde_json::to_string(&Vec::from_iter(merged)).ok()?);
         }

@@ -2,6 +2,7 @@
 
 use super::{Difference, Merger, Side, StepCode};
 use crate::outline::ItemOutline;
+use crate::student_copy::digest;
 use crate::submission::normalize_id;
 use crate::{Answer, Progress, Submission};
 
@@ -43,12 +44,14 @@ impl Merger<'_> {
         if local.copy != imported.copy {
             let side =
                 match (local.has_replaced(&imported.copy), imported.has_replaced(&local.copy)) {
-                    (true, _) => Side::Local,
-                    (false, true) => Side::File,
-                    (false, false) => {
+                    (true, false) => Side::Local,
+                    // The other browser may have opened the links in the wrong order.
+                    history => {
+                        let suggested =
+                            if history == (false, true) { Side::File } else { Side::Local };
                         let copies = Box::new([local.copy.clone(), imported.copy.clone()]);
                         let values = (key, &local.copy, &imported.copy);
-                        self.ask(&values, Side::Local, Difference::Version(copies))
+                        self.ask(&values, suggested, Difference::Version(copies))
                     }
                 };
             if side == Side::File {
@@ -108,11 +111,17 @@ impl Merger<'_> {
             let side = if versions[0] == versions[1] {
                 Side::Local
             } else {
-                let suggested =
-                    if answer.finished && !own.finished { Side::File } else { Side::Local };
+                let hash = format!("{:x}", digest(&(&id, &answer)));
+                let is_better =
+                    answer.finished && !own.finished && !local.declined_answers.contains(&hash);
+                let suggested = if is_better { Side::File } else { Side::Local };
                 let shown = Box::new(versions.clone());
                 let difference = Difference::Answer(local.copy.clone(), id.clone(), shown);
-                self.ask(&(key, &id, &versions), suggested, difference)
+                let side = self.ask(&(key, &id, &versions), suggested, difference);
+                if is_better && side == Side::Local {
+                    local.declined_answers.insert(hash);
+                }
+                side
             };
             let [chosen, _] = side.first(versions);
             let is_outdated = *own != chosen && imported.changed_items.contains(&id);

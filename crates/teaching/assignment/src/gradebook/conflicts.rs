@@ -73,10 +73,12 @@ impl ImportedDecisions {
                 continue;
             }
             let text = match saved.get(key) {
-                // The teacher may have made this decision after the file was exported.
-                Some(own) if Some(own) != previous.as_ref() && !versions.overwrite(own) => {
-                    reconcile(key, own, &text)
+                // The teacher removed one of the files that disagreed.
+                Some(own) if Some(own) == previous.as_ref() && listed(own).contains(&&*text) => {
+                    text
                 }
+                // This decision may be newer than the file, even if it came from another file.
+                Some(own) if !versions.overwrite(own) => reconcile(key, own, &text),
                 _ => text,
             };
             saved.insert(key.clone(), text);
@@ -153,18 +155,23 @@ pub struct Disagreement {
 }
 
 /// Adds a backup's decisions to the saved ones, and returns those that differ.
-pub(crate) fn merge_backup(saved: &mut Decisions, backup: &Decisions) -> Vec<Disagreement> {
+pub fn merge_backup(saved: &mut Decisions, backup: &Decisions) -> Vec<Disagreement> {
     let mut disagreements = Vec::new();
     for (key, text) in backup.iter().filter(|(key, _)| !key.starts_with(BACKUP)) {
         let own = saved.entry(key.clone()).or_insert_with(|| text.clone()).clone();
-        if key.starts_with(IMPORTED) || meaning(own.trim()) == meaning(text.trim()) {
+        if key.starts_with(IMPORTED) {
             continue;
         }
         // Do not ask a settled question again. The hash includes the backup's own marker, because
         // a value is a new decision if the other computer has had a conflict since then.
         let marker = format!("{BACKUP}{key}");
         let hash = format!("{:x}", digest(&(text, backup.get(&marker))));
-        if saved.insert(marker, hash.clone()) != Some(hash) {
+        if meaning(own.trim()) == meaning(text.trim()) {
+            // The other computer has dropped the disputed value, so returning to it is a regrade.
+            if saved.get(&marker).is_some_and(|settled| *settled != hash) {
+                saved.insert(marker, format!("agreed {hash}"));
+            }
+        } else if saved.insert(marker, hash.clone()) != Some(hash) {
             saved.insert(key.clone(), reconcile(key, &own, text));
             disagreements.push(Disagreement {
                 student: student_in_key(key).map(str::to_owned),

@@ -54,9 +54,8 @@ use crate::publish::PublishedAssignment;
 use crate::student_copy::{Activity, Task};
 use crate::submission::Answer;
 use assemble::Assembler;
-pub use conflicts::Disagreement;
 use conflicts::ImportedDecisions;
-pub(crate) use conflicts::merge_backup;
+pub use conflicts::{Disagreement, merge_backup};
 use copies::SimilarityIndex;
 use decisions::Rulings;
 pub use decisions::{Decision, Decisions, Ruling};
@@ -145,6 +144,13 @@ impl Gradebook {
         self.protect_existing_grades();
         self.flag_unread_decisions();
         self.withhold_zeros();
+    }
+
+    /// Returns the index of the row with this [`Row::identity`], which a decision may have moved.
+    /// `former_index` distinguishes identical submissions.
+    pub fn find_row(&self, former_index: usize, identity: &str) -> Option<usize> {
+        let mut indexes = std::iter::once(former_index).chain(0..self.rows.len());
+        indexes.find(|index| self.rows.get(*index).is_some_and(|row| row.identity() == identity))
     }
 
     /// The title of the assignment.

@@ -222,6 +222,11 @@ impl Tally {
 }
 
 impl Row {
+    /// Identifies the submission, or else the student, regardless of the row's position.
+    pub fn identity(&self) -> String {
+        self.keys.of(super::Decision::Total).concat()
+    }
+
     pub(super) fn new(origin: &str, identity: Identity, cells: &[String]) -> Self {
         Self {
             origin: origin.to_owned(),

@@ -4,9 +4,10 @@ use std::cell::{Ref, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use quorate_assignment::backup::keys::{DECISIONS, PENDING_SCORE, SCORES};
 use quorate_assignment::{
     Decision, Decisions, Error, Gradebook, Input, InputRole, LabJob, LabResult,
-    PublishedAssignment, Row,
+    PublishedAssignment, Row, merge_backup,
 };
 use quorate_core::Language;
 use yew::platform::spawn_local;
@@ -25,12 +26,12 @@ type Pairs = Vec<(String, String)>;
 type LabResults = Vec<(String, LabResult)>;
 
 fn decisions_slot(assignment_key: &str) -> StorageSlot<Pairs> {
-    StorageSlot::new(format!("quorate-decisions-v1:{assignment_key}"))
+    StorageSlot::new(format!("{DECISIONS}{assignment_key}"))
 }
 
 /// Returns the slot in which earlier releases stored the scores of free-text answers.
 fn released_scores_slot(assignment_key: &str) -> StorageSlot<Pairs> {
-    StorageSlot::new(format!("quorate-scores-v1:{assignment_key}"))
+    StorageSlot::new(format!("{SCORES}{assignment_key}"))
 }
 
 fn lab_results_slot(assignment_key: &str) -> StorageSlot<LabResults> {
@@ -102,7 +103,13 @@ impl GradebookHandle {
 
     /// Applies the decisions that another tab or an import has stored.
     pub(super) fn catch_up(&self) {
-        let stored = load(&self.decisions);
+        let mut stored = load(&self.decisions);
+        let unsaved = self.decisions.restored();
+        if !unsaved.is_saved() {
+            merge_backup(&mut stored, &load(&unsaved));
+            unsaved.remove();
+            self.decisions.set(stored.clone().into_iter().collect());
+        }
         let applied = self.applied.replace(stored.clone());
         if applied == stored {
             return;
@@ -164,7 +171,11 @@ impl GradebookHandle {
     }
 
     /// Applies the scores that an earlier release saved, unless the teacher has changed them since.
-    fn apply_released_scores(&self, scores: &Decisions) {
+    /// A different score from a backup becomes a conflict.
+    fn apply_released_scores(&self, slot: &StorageSlot<Pairs>) {
+        let mut scores = load(slot);
+        let mut imported = Decisions::new();
+        let mut compared = Vec::new();
         let mut gradebook = self.gradebook.borrow_mut();
         let mut decisions = Decisions::new();
         for row in 0..gradebook.rows().len() {
@@ -173,16 +184,26 @@ impl GradebookHandle {
                 let Some(text) = &marks[item].text else { continue };
                 let key =
                     [&*student_id.to_lowercase(), &gradebook.items()[item].id, text].join("\n");
-                if let Some(score) = scores.get(&fingerprint(&key)) {
+                let key = fingerprint(&key);
+                if let Some(score) = scores.get(&format!("{PENDING_SCORE}{key}")) {
+                    imported.extend(gradebook.decide(row, Decision::Score(item), score));
+                    compared.push(format!("{PENDING_SCORE}{key}"));
+                }
+                if let Some(score) = scores.get(&key) {
                     decisions.extend(gradebook.decide(row, Decision::Score(item), score));
                 }
             }
         }
         if !decisions.is_empty() {
             decisions.extend(load(&self.decisions));
+            merge_backup(&mut decisions, &imported);
             gradebook.restore(decisions.clone());
             while gradebook.step() {}
             self.decisions.set(decisions.into_iter().collect());
+        }
+        if !compared.is_empty() && self.is_saved() {
+            scores.retain(|key, _| !compared.contains(key));
+            slot.set(scores.into_iter().collect());
         }
     }
 }
@@ -251,7 +272,7 @@ async fn grade(
         pending_labs: Rc::default(),
     };
     book.restore_lab_results();
-    book.apply_released_scores(&load(&released_scores_slot(&key)));
+    book.apply_released_scores(&released_scores_slot(&key));
     set(GradingState::Done(book));
     Some(())
 }

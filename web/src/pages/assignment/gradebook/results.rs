@@ -117,9 +117,15 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
         query: String::new(),
         page: 0,
     });
-    let selected = use_state_eq(|| None::<usize>);
-    let (set_view, select) = (view.setter().to_callback(), selected.setter().to_callback());
+    let selected = use_state_eq(|| None::<(usize, String)>);
+    let set_view = view.setter().to_callback();
+    let handle = book.clone();
+    let select = selected.setter().to_callback().reform(move |row: Option<usize>| {
+        let row = row?;
+        Some((row, handle.read().rows().get(row)?.identity()))
+    });
     let gradebook = book.read();
+    let selected = selected.as_ref().and_then(|(row, identity)| gradebook.find_row(*row, identity));
     let rows = view.rows(&gradebook);
     let page = view.page.min(rows.len().saturating_sub(1) / PAGE_SIZE);
     let page_rows = rows.chunks(PAGE_SIZE).nth(page).unwrap_or_default();
@@ -141,7 +147,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
             }
             { pager(&ResultsView { page, ..(*view).clone() }, rows.len(), &set_view, language) }
             { for gradebook.notes().iter().map(|note| html! { <p class="note">{ note }</p> }) }
-            if let Some(row) = *selected {
+            if let Some(row) = selected {
                 <Details book={book.clone()} {row} onclose={select.reform(|()| None)} />
             }
         </section>

@@ -26,8 +26,10 @@ pub(super) fn answers(
     let model_answer = question.and_then(|it| it.key.as_ref()).map_or("", |key| &key.explanation);
     let answers = rows.iter().filter_map(|&index| {
         let row = gradebook.rows().get(index)?;
+        // A focused field must not pass to another student when the rows move.
+        let key = format!("{item}-{index}-{}", row.identity());
         Some(html! {
-            <li key={format!("{item}-{index}")} class="sheet written-answer surface">
+            <li {key} class="sheet written-answer surface">
                 <div>
                     <h4>{ student_name(row, language) }</h4>
                     { user_text(row.marks.get(item)?.text.as_ref()?) }

@@ -32,14 +32,14 @@ pub(super) fn describe(difference: &Difference, language: Language) -> (String, 
         }
         Difference::Version(copies) => (
             heading(&copies[0].title, tr!(language, "Version of the assignment")),
-            compare(&**copies, |own, other| version_lines(own, other, language)),
+            compare(copies, |own, other| version_lines(own, other, language)),
         ),
         Difference::Answer(copy, id, answers) => {
             let tasks = tasks(copy, language);
             let task = tasks.iter().find(|task| task.id == *id);
             (
                 heading(&copy.title, &item_name(copy, &tasks, id, language)),
-                compare(&**answers, |own, other| answer_lines(own, other, task, language)),
+                compare(answers, |own, other| answer_lines(own, other, task, language)),
             )
         }
         Difference::Code(step, code) => (
@@ -53,7 +53,7 @@ pub(super) fn describe(difference: &Difference, language: Language) -> (String, 
             };
             (
                 heading(&versions[0].title, page),
-                compare(&**versions, |own, other| definition_lines(own, other, language)),
+                compare(versions, |own, other| definition_lines(own, other, language)),
             )
         }
     }
@@ -65,7 +65,8 @@ pub(super) fn consequence(difference: &Difference, language: Language) -> &'stat
         Difference::Student(_) => tr!(
             language,
             "The work of two students is never mixed. Choosing the file deletes this browser's \
-             answers to this assignment. The other student's lab code is kept as a draft."
+             student ID, name and answers for this assignment, and its completion of the \
+             assignment's lessons. The lab code that you do not choose is kept as a draft."
         ),
         Difference::Name(..) | Difference::Answer(..) => {
             tr!(language, "Choosing the file deletes the version in this browser.")
@@ -141,7 +142,12 @@ fn code_lines(own: &StepCode, other: &StepCode, language: Language) -> Vec<Strin
         Some(_) => tr!(language, "Passed the tests"),
         None => tr!(language, "Has not passed the tests"),
     };
-    let [own, other] = [own, other].map(|step| step.programs().next().unwrap_or_default());
+    // If the latest code is the same, the difference is in the code that passed.
+    let [own, other] = if own.programs().next() == other.programs().next() {
+        [own, other].map(|step| step.programs().last().unwrap_or_default())
+    } else {
+        [own, other].map(|step| step.programs().next().unwrap_or_default())
+    };
     [vec![status.to_owned()], differing_lines(own, other)].concat()
 }
 

@@ -44,6 +44,13 @@ fn BackupImport(props: &BackupImportProps) -> Html {
     let onclose = Callback::from(move |()| dispatcher.dispatch(AppAction::SetPendingBackup(None)));
     let text = props.text.clone();
     let ondone = outcome.setter().to_callback().reform(move |report: Report| {
+        let mut text = text.to_string();
+        for conflict in &report.merged.conflicts {
+            if let (Difference::Student(work), Side::Local) = (&conflict.difference, conflict.side)
+            {
+                text = lessons::omit_from_backup(&text, &work[0]);
+            }
+        }
         let message = import_achievements(&text, report.new_documents(), &app.dispatcher());
         // An open assignment gives credit for the imported lessons.
         browser::dispatch_window_event("storage");

@@ -11,6 +11,7 @@ use super::SavedWork;
 use crate::drafts;
 use crate::pages::assignment::documents::{self, use_documents};
 use crate::pages::assignment::import::{Import, Report};
+use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button, file_name};
 use crate::pages::assignment::{labs, lessons};
 use crate::platform::browser::save_file;
@@ -48,9 +49,10 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
         state.unwrap_or_else(State::Failed)
     }));
     let on_restore = set_state.clone();
-    use_effect_with(work.clone(), move |work| {
-        if let Some(progress) = work.slot().restored().get() {
-            on_restore.emit(State::Importing(work.as_file(&progress)));
+    use_store();
+    use_effect_with((work.clone(), work.slot().restored().get()), move |(work, restored)| {
+        if let Some(restored) = restored {
+            on_restore.emit(State::Importing(work.as_file(restored)));
         }
     });
     let close = set_state.reform(|()| State::Idle);
@@ -114,9 +116,10 @@ fn read(work: &SavedWork, text: &str, language: Language) -> Result<Option<Progr
 fn finish(work: &SavedWork, file: &Rc<Documents>, set_state: &Callback<State>) -> Callback<Report> {
     let (work, file) = (work.clone(), file.clone());
     set_state.reform(move |report: Report| {
-        // The answers that an earlier release set aside stay there until they have been merged.
+        // Answers that wait in storage stay there until the merged work is stored too.
         let restored = work.slot().restored();
-        if report.is_saved && restored.get().is_some_and(|progress| work.as_file(&progress) == file)
+        if (report.is_saved || !restored.is_saved())
+            && restored.get().is_some_and(|progress| work.as_file(&progress) == file)
         {
             restored.remove();
         }
@@ -139,6 +142,7 @@ fn reset(work: &SavedWork) {
 fn reset_dialog(work: &SavedWork, onclose: Callback<()>, language: Language) -> Html {
     let Some(progress) = work.slot().get() else { return Html::default() };
     let steps = Vec::from_iter(progress.copy.labs().map(|(_, step)| labs::title(step, language)));
+    let has_unmerged = work.slot().restored().get().is_some();
     let (work, close, cancel) = (work.clone(), onclose.clone(), onclose.clone());
     let confirm = move || {
         reset(&work);
@@ -153,6 +157,15 @@ fn reset_dialog(work: &SavedWork, onclose: Callback<()>, language: Language) -> 
                      completion of its lessons, from this browser.",
                 ) }
             </p>
+            if has_unmerged {
+                <p>
+                    { tr!(
+                        language,
+                        "It also deletes the answers from a backup or another tab that you have \
+                         not merged yet.",
+                    ) }
+                </p>
+            }
             if !steps.is_empty() {
                 <p>
                     { tr!(language, "It also deletes your code and passes for these lab steps: ") }
