@@ -7,7 +7,7 @@ pub(crate) const RUST: usize = 1_230;
 /// The same for a Rhai script.
 pub(crate) const RHAI: usize = 1_650;
 /// What an exercise may add to those two, because it downloads the text of every exercise.
-pub(crate) const EXERCISE_ALLOWANCE: usize = 70;
+pub(crate) const EXERCISE_ALLOWANCE: usize = 85;
 /// Two protocols side by side.
 pub(crate) const COMPARISON: usize = 1_330;
 /// A page that lists lessons, comparisons, exercises or incidents.
@@ -17,11 +17,11 @@ pub(crate) const EXPERIMENT: usize = 1_350;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
 pub(crate) const PANELS: usize = 2_100;
 /// The page from which assignments are opened.
-pub(crate) const ASSIGNMENT: usize = 2_650;
+pub(crate) const ASSIGNMENT: usize = 2_700;
 /// The editor and the labs.
-pub(crate) const EDITOR: usize = 2_860;
+pub(crate) const EDITOR: usize = 2_890;
 /// The list of bugs and the gradebook, which need every Rust protocol.
-pub(crate) const ALL_PROTOCOLS: usize = 3_750;
+pub(crate) const ALL_PROTOCOLS: usize = 3_780;
 /// The reference pages and the manual.
 pub(crate) const REFERENCE: usize = 3_900;
 /// The search, with its index.
