@@ -69,6 +69,30 @@ fn rejected_size_leaves_the_run_alone() {
 }
 
 #[test]
+fn a_new_run_shows_that_it_replays_actions_and_keeps_playing() {
+    let page = open(IDLE_CLUSTER);
+    page.find("button", "Crash leader").click();
+    page.find("button", "Play").click();
+    page.tab("Settings");
+    assert!(page.select(".new-run-footer").text().contains("Replay existing actions"));
+    page.fill("Nodes", "7");
+    page.find("button", "Start new run").click();
+    page.wait_until("the new run", "return window.quorate?.state().nodes.length === 7");
+    page.wait_until_dialog_is_removed();
+    page.find("button", "Pause");
+}
+
+#[test]
+fn a_paused_exercise_says_how_to_see_an_actions_effect() {
+    let page = PageBuilder::new("#/lab?preset=exercise/two-leaders").open();
+    page.select(".goal-rows");
+    page.wait_until_settled();
+    assert!(!page.text().contains("Press Play"));
+    page.evaluate("quorate.act('cut AB-CDE')");
+    page.wait_for_text("Press Play");
+}
+
+#[test]
 fn drawer_remembers_whether_it_is_open() {
     let page = open(IDLE_CLUSTER);
     for is_open in [false, true, false] {

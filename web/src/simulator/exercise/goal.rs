@@ -137,6 +137,11 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let (hint, is_hint_shown) = (&exercise.authored_goal.hint, *shows_hint);
     let meta = sim.session.read(Session::meta);
     let counted_actions = if solved_at.is_some() { &grade.actions } else { student_actions };
+    // An exercise stays paused after an action, so that a student can combine several.
+    let awaits_play = best_solution.is_none()
+        && !sim.is_playing()
+        && !sim.session.read(Session::is_manual)
+        && student_actions.last().is_some_and(|action| action.at.tick == clock);
     html! {
         <>
             <div class="task-status stack is-compact">
@@ -147,7 +152,13 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
                     }
                     { question_link(&sim, assignment) }
                 }
-                { unsolved_reason(&sim, assignment, exercise, forecast, student_actions) }
+                if let Some(reason) =
+                    unsolved_reason(&sim, assignment, exercise, forecast, student_actions)
+                {
+                    { reason }
+                } else if awaits_play {
+                    <p>{ tr!(sim, "Press Play to see the effect.") }</p>
+                }
             </div>
             if let Some(Solution { actions, tick }) = &*best_solution {
                 <SolutionActions onshow={props.onsolved.clone()}>

@@ -12,7 +12,6 @@ use super::super::draft::{DraftHandle, use_draft};
 use super::initial_values::{initial_values, replayed, with_initial_value};
 use super::parameters::parameters;
 use super::{milliseconds_field, with_max, with_min};
-use crate::navigation;
 use crate::platform::browser;
 use crate::platform::needs::{Needs, use_needs};
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -91,7 +90,7 @@ fn start_run(sim: &SimulatorContext, draft: &DraftHandle<Draft>) {
     let scenario = sim.session.read(|session| draft.get().scenario(session));
     if scenario.validation_error().is_none() {
         draft.set(Draft::default());
-        navigation::start_run(&scenario, &sim.app.dispatcher());
+        sim.restart_run(&scenario);
     }
 }
 
@@ -129,6 +128,7 @@ pub(crate) fn NewRunForm() -> Html {
             </h3>
             <form class="new-run flex-column">
                 { protocol(&sim, &handle) }
+                <p class="faint">{ tr!(sim, "The menu at the top of the page has more.") }</p>
                 if has_protocol {
                     { cluster_size_fields(&sim, &setup, &handle) }
                     { fixed_parameters(&sim, &setup, &handle) }
@@ -137,10 +137,6 @@ pub(crate) fn NewRunForm() -> Html {
                     { timer_accuracy(&sim, &setup, &handle) }
                     { seed(&sim, &setup, &handle) }
                     { manual_delivery(&sim, &scenario.setup, &handle) }
-                    if can_replay {
-                        <Switch label={repeat} on={replays_actions}
-                            onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
-                    }
                     <div class="new-run-footer wrap-row">
                         if let Some(error) = error {
                             <p class="note is-error" role="alert">
@@ -151,6 +147,11 @@ pub(crate) fn NewRunForm() -> Html {
                         <SubmitButton class="button is-primary" {onsubmit}>
                             { tr!(sim, "Start new run") }
                         </SubmitButton>
+                        // This stays in view, so that replayed faults are no surprise.
+                        if can_replay {
+                            <Switch label={repeat} on={replays_actions}
+                                onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
+                        }
                         if is_pending {
                             <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
                         }
