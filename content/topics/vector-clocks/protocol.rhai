@@ -318,7 +318,7 @@ fn timeline(history, target) {
     let event = label(target);
     panel.cut = #{ at: edge, note: t(`Causal past of ${event}`, `${event} 的因果历史`) };
     panel.lanes = target.clock.map(|count, i| #{
-        node: i, text: t(if count == 1 { "1 event" } else { `${count} events` }, `${count} 个事件`),
+        node: i, text: t(`${count} in past`, `历史 ${count} 个`),
     });
     panel
 }
@@ -332,8 +332,8 @@ fn headings(first) {
 fn compare(id, title, first, second) {
     let panel = #{ kind: "comparison", id: id, title: title, columns: headings(t("Event",
         "事件")) };
-    if first == () { return panel + #{ note: t("No such event in view.",
-        "图中没有这样的事件。") }; }
+    if first == () { return panel + #{ note: t("None at another node in view.",
+        "图中其他节点上没有这样的事件。") }; }
     let a = label(first);
     let b = label(second);
     let signs = first.clock.map(|count, i| sign(count - second.clock[i]));

@@ -2,7 +2,8 @@
 
 quorate_core::rules! {
     BEGINS(node, number, operation) from "Bernstein et al. ch. 7, voting" =
-        "{node} begins transaction {number} ({operation}) and sends Prepare to all participants";
+        "{node} begins transaction {number} ({operation}) as a bank transfer and sends Prepare to \
+         all participants";
     REFUSES_OVERDRAFT(node, operation) from "Bernstein et al. ch. 7, voting" =
         "{node} rejects {operation} because the balance would be out of range";
     VOTES_YES(node, number) from "Bernstein et al. ch. 7, voting" =

@@ -96,7 +96,7 @@ pub(super) fn logs(run: &DiagramSource<'_>) -> Panel {
         matrix.column_sets.extend(old_majority(run));
         mark_progress(run, matrix);
     });
-    panel.note(tr!(run, "Each entry on disk shows its term.").to_owned())
+    panel.note(tr!(run, "Each entry records its term.").to_owned())
 }
 
 /// The selected leader, or else the leader with the highest term.

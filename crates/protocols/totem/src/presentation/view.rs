@@ -93,6 +93,9 @@ impl Inspect<Disk> for Totem {
         view.cell_caption = Some(phrase!("messages by sequence number"));
         view.cell_rows = vec![message_row(self)];
         view.fact = match self.phase {
+            Phase::Gather { .. } if self.proposed_members().len() == 1 => {
+                Fact::Tally(text!("alone so far"))
+            }
             Phase::Gather { agreed } => missing_joins(self.proposed_members().difference(agreed)),
             _ => fact(&view.cell_rows[0]),
         };
