@@ -176,3 +176,10 @@ fn the_document_title_names_the_lab_step() {
     page.flush_effects();
     assert_eq!(page.title(), format!("{heading} · Quorate"));
 }
+
+#[test]
+fn the_course_speaks_the_step_count_that_it_shows() {
+    let page = PageBuilder::new("#/learn/one-server?stop=6").reduced_motion().open();
+    let spoken = page.wait_for_speech("Step 6 of ");
+    assert!(spoken.contains(&format!("Step {}", page.select(".course-steps").text())), "{spoken}");
+}

@@ -1,48 +1,23 @@
 //! The parts of the outline that surround a playing chapter.
 
-use quorate_catalog::{
-    ActivityKind, BuiltinExercise, COURSE, CatalogExample, Chapter, CourseLab, Place, example,
-};
+use quorate_catalog::{ActivityKind, BuiltinExercise, COURSE, Chapter, CourseLab, Place, example};
 use quorate_core::{Language, text, tr};
-use quorate_player::Player;
 use yew::{Html, classes, component, html, use_effect_with};
 
 use crate::navigation::{assignment_item, route_to_example};
 use crate::platform::browser::load_from_storage;
-use crate::session::SessionHandle;
 use crate::simulator::context::use_simulator;
-use crate::simulator::lesson::{example_name, place_in_week, week_title};
+use crate::simulator::lesson::{ChapterPosition, example_name, place_in_week, week_title};
 use crate::state::{CompletedLessons, Route};
 use crate::widgets::{Icon, embedded_storage_warning, icon};
 
-/// The reader's place in a chapter. Steps are counted from 1, across all of its lessons.
-#[derive(Clone, Copy)]
-struct Position {
-    chapter: &'static Chapter,
-    step: usize,
-    steps: usize,
-}
-
-impl Position {
-    /// Uses the session rather than the route, which changes before the next lesson has opened.
-    fn of(session: &SessionHandle) -> Option<Self> {
-        let (reached, _) = session.player(Player::progress);
-        let current = example(session.player(Player::lesson)?.content().name.as_deref()?)?;
-        let chapter =
-            COURSE.chapter_of(current.id).filter(|_| current.group == CatalogExample::COURSE)?;
-        let earlier = chapter.examples().take_while(|it| it.id != current.id);
-        let step = earlier.map(|it| it.step_count).sum::<usize>() + reached.max(1);
-        Some(Self { chapter, step, steps: chapter.examples().map(|it| it.step_count).sum() })
-    }
-
-    fn render(self, language: Language) -> Html {
-        let dashes = (0..self.steps).map(|index| {
-            html! { <i class={(index < self.step).then_some("is-past")} /> }
-        });
-        let text =
-            text!("{step} of {total}", step = self.step, total = self.steps).render(language);
-        html! { <small class="course-steps flex-row">{ for dashes }<span>{ text }</span></small> }
-    }
+fn step_counter(position: ChapterPosition, language: Language) -> Html {
+    let dashes = (0..position.steps).map(|index| {
+        html! { <i class={(index < position.step).then_some("is-past")} /> }
+    });
+    let text =
+        text!("{step} of {total}", step = position.step, total = position.steps).render(language);
+    html! { <small class="course-steps flex-row">{ for dashes }<span>{ text }</span></small> }
 }
 
 /// A chapter, a lesson, an exercise or a lab in a numbered list.
@@ -151,7 +126,7 @@ pub(super) fn completed_lessons() -> CompletedLessons {
 #[component]
 pub(crate) fn CourseNavigation() -> Html {
     let sim = use_simulator();
-    let (language, position) = (sim.language(), Position::of(&sim.session));
+    let (language, position) = (sim.language(), ChapterPosition::of(&sim.session));
     use_effect_with(position.map(|it| it.chapter.id), |_| scroll_to_current_chapter());
     if sim.app.presentation.is_embedded() || assignment_item().is_some() {
         return Html::default();
@@ -170,7 +145,7 @@ pub(crate) fn CourseNavigation() -> Html {
     };
     let entries = entries.into_iter().zip(1..).map(|(entry, number)| {
         let position = position.filter(|it| entry.chapter_id == Some(it.chapter.id));
-        entry.render(number, position.map(|it| it.render(language)), language)
+        entry.render(number, position.map(|position| step_counter(position, language)), language)
     });
     let note = embedded_storage_warning(Some(&sim.app.route), language).unwrap_or_else(|| {
         html! {
@@ -205,8 +180,9 @@ pub(crate) fn ChapterLinks() -> Html {
     let is_standalone = !sim.app.presentation.is_embedded()
         && assignment_item().is_none()
         && example_name(&sim).and_then(|it| place_in_week(&it)).is_none();
-    let position = Position::of(&sim.session).filter(|it| is_standalone && it.step == it.steps);
-    let Some(Position { chapter, .. }) = position else { return Html::default() };
+    let position =
+        ChapterPosition::of(&sim.session).filter(|it| is_standalone && it.step == it.steps);
+    let Some(ChapterPosition { chapter, .. }) = position else { return Html::default() };
     let lessons = chapter.related.iter().filter_map(|name| example(name)).map(|it| {
         html! { <a href={route_to_example(it).fragment()}>{ sim.tr(it.title()) }</a> }
     });

@@ -8,6 +8,7 @@
 
 mod backup;
 mod bar;
+mod chapter_position;
 mod ending;
 mod focus;
 mod keys;
@@ -34,6 +35,7 @@ use quorate_player::{Command, Player};
 use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
 pub(crate) use bar::LessonBar;
+pub(crate) use chapter_position::ChapterPosition;
 pub(crate) use ending::can_go_forward;
 pub(crate) use keys::go_forward;
 pub(crate) use links::NextLesson;

@@ -6,6 +6,7 @@ use quorate_player::{Player, Session, ShownStep};
 use quorate_scenario::describe_action;
 use yew::{hook, use_mut_ref};
 
+use super::ChapterPosition;
 use super::question::{settled_prediction, spoken_feedback};
 use super::strip::{incident_run_label, introduction_text, opening_text, unreachable_text, watch};
 use crate::platform::browser::speech::{sentences, use_announcement};
@@ -86,8 +87,10 @@ fn step(sim: &SimulatorContext, shown: &ShownStep) -> String {
         Some(question) => spoken_feedback(sim, question, shown.user_answer, false),
         None => String::new(),
     };
-    let number = shown.triggered_step.index + 1;
-    let (_, total) = sim.player(Player::progress);
+    let (number, total) = match ChapterPosition::of(&sim.session) {
+        Some(position) if sim.app.route.is_course() => (position.step, position.steps),
+        _ => (shown.triggered_step.index + 1, sim.player(Player::progress).1),
+    };
     let position = tr!(sim, "Step {number} of {total}");
     let heading =
         incident_run_label(sim, shown).unwrap_or_default() + step.heading.as_str(language);
