@@ -93,10 +93,7 @@ impl Inspect<Disk> for Totem {
         view.cell_caption = Some(phrase!("messages by sequence number"));
         view.cell_rows = vec![message_row(self)];
         view.fact = match self.phase {
-            Phase::Gather { .. } if self.proposed_members().len() == 1 => {
-                Fact::Tally(text!("alone so far"))
-            }
-            Phase::Gather { agreed } => missing_joins(self.proposed_members().difference(agreed)),
+            Phase::Gather { agreed } => missing_joins(self.proposed_members(), agreed),
             _ => fact(&view.cell_rows[0]),
         };
         view.group = Some(NodeGroup {
@@ -130,9 +127,11 @@ impl Inspect<Disk> for Totem {
 }
 
 /// Names the processors whose matching Join has not arrived, because they hold up the new ring.
-fn missing_joins(missing: NodeSet) -> Fact {
+fn missing_joins(proposed: NodeSet, agreed: NodeSet) -> Fact {
     const NAMED_MAX: usize = 3;
+    let missing = proposed.difference(agreed);
     Fact::Tally(match missing.len() {
+        0 if proposed.len() == 1 => text!("alone so far"),
         0 => text!("all Joins match"),
         1..=NAMED_MAX => text!("waiting for {nodes}", nodes = Argument::CompactNodes(missing)),
         count => text!("needs {count} Join" | "needs {count} Joins"),
