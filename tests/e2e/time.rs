@@ -11,7 +11,8 @@ use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 fn loop_iterations_are_marked() {
     let page = open(&IDLE_CLUSTER.replace("150 end", "20 turn\n40 turn\n120 turn\n150 end"));
     let has_three_markers =
-        "return document.querySelectorAll('.scrubber-marks .mark-iteration').length === 3";
+        "const strokes = [...document.querySelectorAll('.scrubber-marks .mark-iteration')];
+        return new Set(strokes.map((stroke) => stroke.getAttribute('x'))).size === 3";
     page.wait_until("three timeline markers", has_three_markers);
     page.tab("Event log");
     for text in
