@@ -138,6 +138,11 @@ pub(crate) fn NewRunForm() -> Html {
                     { seed(&sim, &setup, &handle) }
                     { manual_delivery(&sim, &scenario.setup, &handle) }
                     <div class="new-run-footer wrap-row">
+                        // This stays in view, so that replayed faults are no surprise.
+                        if can_replay {
+                            <Switch label={repeat} on={replays_actions}
+                                onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
+                        }
                         if let Some(error) = error {
                             <p class="note is-error" role="alert">
                                 { tr!(sim, "Settings not applied. The run requires ") }
@@ -147,11 +152,6 @@ pub(crate) fn NewRunForm() -> Html {
                         <SubmitButton class="button is-primary" {onsubmit}>
                             { tr!(sim, "Start new run") }
                         </SubmitButton>
-                        // This stays in view, so that replayed faults are no surprise.
-                        if can_replay {
-                            <Switch label={repeat} on={replays_actions}
-                                onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
-                        }
                         if is_pending {
                             <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
                         }
