@@ -8,6 +8,10 @@ use crate::preferences::OVERFLOWING_ELEMENTS;
 #[test]
 fn protocol_page_shows_reference_sections() {
     let page = PageBuilder::new("#/gallery/protocol/raft").phone().open();
+    // The still has the same link, and may be replaced during a click.
+    page.select("#gallery-heading");
+    page.select(".normal-case svg");
+    page.flush_layout();
     page.find("link", "Normal operation").click();
     page.wait_until("the section", "return location.hash.endsWith('/section/normal-operation')");
     // A reload would restore the reader's position instead, if it has already been saved.
