@@ -5,20 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::decisions::{
-    Decision, DecisionKeys, Decisions, Ruling, column_key, is_group_key, student_in_key,
-};
+use super::decisions::{Decision, DecisionKeys, Decisions, Ruling, column_key};
 use super::signs::Column;
-use crate::points::Points;
+use super::stored::{Decided, SEPARATOR, SavedDecisions, Subject, meaning};
 use crate::student_copy::digest;
-
-const MARKER: &str = "[conflict] ";
-pub(super) const SEPARATOR: &str = " | ";
-/// Stands for a withdrawn decision among the alternatives.
-const WITHDRAWN: &str = "—";
-/// The key prefixes under which saved decisions remember the last CSV value and backup value.
-const IMPORTED: &str = "imported ";
-const BACKUP: &str = "backup ";
 
 #[derive(Default)]
 struct Versions {
@@ -65,24 +55,28 @@ impl ImportedDecisions {
         self.0.iter().map(|(key, versions)| (key.clone(), versions.merge())).collect()
     }
 
-    pub(super) fn apply(&self, saved: &mut Decisions) {
+    pub(super) fn apply(&self, pairs: &mut Decisions) {
+        let mut saved = SavedDecisions::parse(pairs);
         for (key, versions) in &self.0 {
-            let text = versions.merge();
-            let previous = saved.insert(format!("{IMPORTED}{key}"), text.clone());
-            if previous.as_ref() == Some(&text) {
+            let new = Decided::parse(&versions.merge());
+            let previous = saved.imported.insert(key.clone(), new.clone());
+            if previous.as_ref() == Some(&new) {
                 continue;
             }
-            let text = match saved.get(key) {
+            let value = match saved.values.get(key) {
                 // The teacher removed one of the files that disagreed.
-                Some(own) if Some(own) == previous.as_ref() && listed(own).contains(&&*text) => {
-                    text
+                Some(own)
+                    if Some(own) == previous.as_ref() && own.listed().contains(&&*new.text()) =>
+                {
+                    new
                 }
                 // This decision may be newer than the file, even if it came from another file.
-                Some(own) if !versions.overwrite(own) => reconcile(key, own, &text),
-                _ => text,
+                Some(own) if !versions.overwrite(&own.text()) => reconcile(key, own, &new),
+                _ => new,
             };
-            saved.insert(key.clone(), text);
+            saved.values.insert(key.clone(), value);
         }
+        *pairs = saved.into_pairs();
     }
 }
 
@@ -102,14 +96,13 @@ impl Versions {
 
 /// Returns the text on which all versions agree, or else a conflict.
 pub(super) fn combine<'a>(versions: impl IntoIterator<Item = &'a str>) -> String {
-    let texts = distinct(versions);
-    [if texts.len() > 1 { MARKER } else { "" }, &texts.join(SEPARATOR)].concat()
-}
-
-/// Normalizes the spelling of a number or ruling.
-fn meaning(text: &str) -> String {
-    let ruling = || Ruling::parse(text).map(|it| it.word().as_str(Default::default()).to_owned());
-    Points::parse(text).map(|it| it.to_string()).or_else(ruling).unwrap_or_else(|| text.to_owned())
+    match distinct(versions)[..] {
+        [] => String::new(),
+        [text] => text.to_owned(),
+        ref texts => {
+            Decided::Conflict(texts.iter().map(|text| (*text).to_owned()).collect()).text()
+        }
+    }
 }
 
 /// Returns one spelling of each non-equivalent text, in sorted order.
@@ -117,32 +110,11 @@ pub(super) fn distinct<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<&'a 
     BTreeMap::from_iter(texts.into_iter().map(|text| (meaning(text), text))).into_values().collect()
 }
 
-/// Returns the alternatives if the decision is an unresolved conflict.
-pub(super) fn alternatives(decision: &str) -> Option<&str> {
-    decision.strip_prefix(MARKER)
-}
-
 /// Returns `own` if it covers `other`, or else a value that withholds the grade.
-fn reconcile(key: &str, own: &str, other: &str) -> String {
-    let known = listed(own);
-    let mut added = listed(other);
-    added.retain(|text| known.iter().all(|known| meaning(known) != meaning(text)));
-    if added.is_empty() {
-        own.to_owned()
-    } else if is_group_key(key) {
-        // No field could resolve a conflict here. The group asks again if it is undecided.
-        String::new()
-    } else {
-        format!("{MARKER}{}", [known, added].concat().join(SEPARATOR))
-    }
-}
-
-fn listed(decision: &str) -> Vec<&str> {
-    match alternatives(decision) {
-        Some(list) => list.split(SEPARATOR).collect(),
-        None if decision.trim().is_empty() => vec![WITHDRAWN],
-        None => vec![decision.trim()],
-    }
+fn reconcile(key: &str, own: &Decided, other: &Decided) -> Decided {
+    let value = own.with_alternatives_of(other);
+    // No field could resolve a conflict here. The group asks again if it is undecided.
+    if value != *own && Subject::of(key).is_group() { Decided::Text(String::new()) } else { value }
 }
 
 /// A grading decision that differs in a backup.
@@ -155,29 +127,32 @@ pub struct Disagreement {
 }
 
 /// Adds a backup's decisions to the saved ones, and returns those that differ.
-pub fn merge_backup(saved: &mut Decisions, backup: &Decisions) -> Vec<Disagreement> {
+pub fn merge_backup(pairs: &mut Decisions, backup: &Decisions) -> Vec<Disagreement> {
+    let mut saved = SavedDecisions::parse(pairs);
+    let backup = SavedDecisions::parse(backup);
+    for (key, value) in backup.imported {
+        saved.imported.entry(key).or_insert(value);
+    }
+
     let mut disagreements = Vec::new();
-    for (key, text) in backup.iter().filter(|(key, _)| !key.starts_with(BACKUP)) {
-        let own = saved.entry(key.clone()).or_insert_with(|| text.clone()).clone();
-        if key.starts_with(IMPORTED) {
-            continue;
-        }
+    for (key, value) in backup.values {
+        let own = saved.values.entry(key.clone()).or_insert_with(|| value.clone()).clone();
         // Do not ask a settled question again. The hash includes the backup's own marker, because
         // a value is a new decision if the other computer has had a conflict since then.
-        let marker = format!("{BACKUP}{key}");
-        let hash = format!("{:x}", digest(&(text, backup.get(&marker))));
-        if meaning(own.trim()) == meaning(text.trim()) {
+        let hash = format!("{:x}", digest(&(value.text(), backup.rejected.get(&key))));
+        if own.meaning() == value.meaning() {
             // The other computer has dropped the disputed value, so returning to it is a regrade.
-            if saved.get(&marker).is_some_and(|settled| *settled != hash) {
-                saved.insert(marker, format!("agreed {hash}"));
+            if saved.rejected.get(&key).is_some_and(|settled| *settled != hash) {
+                saved.rejected.insert(key, format!("agreed {hash}"));
             }
-        } else if saved.insert(marker, hash.clone()) != Some(hash) {
-            saved.insert(key.clone(), reconcile(key, &own, text));
+        } else if saved.rejected.insert(key.clone(), hash.clone()) != Some(hash) {
             disagreements.push(Disagreement {
-                student: student_in_key(key).map(str::to_owned),
-                values: [&own, text].map(|text| listed(text).join(SEPARATOR)),
+                student: Subject::of(&key).student().map(str::to_owned),
+                values: [&own, &value].map(|value| value.listed().join(SEPARATOR)),
             });
+            saved.values.insert(key.clone(), reconcile(&key, &own, &value));
         }
     }
+    *pairs = saved.into_pairs();
     disagreements
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use quorate_core::{Language, Phrase, phrase};
 use serde::{Deserialize, Serialize};
 
-use super::conflicts::alternatives;
 use super::signs::Column;
+use super::stored::alternatives;
 
 /// Maps opaque keys to the text that the teacher entered. An empty text withdraws a decision.
 pub type Decisions = BTreeMap<String, String>;
@@ -120,16 +120,6 @@ impl Rulings {
 /// Returns the key of the [`Ruling`] on a column.
 pub(super) fn column_key(Column { file, title }: &Column) -> String {
     format!("column {file}/{title}")
-}
-
-/// True for a decision that only a group's button makes and withdraws.
-pub(super) fn is_group_key(key: &str) -> bool {
-    key.starts_with("column ") || key.starts_with("ruling student ")
-}
-
-/// Returns the ID or name of the student in a key, if there is one.
-pub(super) fn student_in_key(key: &str) -> Option<&str> {
-    if key.starts_with("column ") { None } else { Some(key.split_once(" student ")?.1) }
 }
 
 /// True if the teacher decided that a column says nothing about submitted work.

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::columns::{COMMENT_TITLES, GRADE_TITLES, MAXIMUM_TITLES, find};
-use super::conflicts::{SEPARATOR, combine, distinct};
+use super::conflicts::{combine, distinct};
 use super::entry::{Entry, EntryTable};
 use super::export::CANVAS_COLUMNS;
 use super::identity::is_number;
 use super::links::LinkReader;
+use super::stored::SEPARATOR;
 use crate::points::Points;
 use crate::table::{fold_title, name_columns};
 

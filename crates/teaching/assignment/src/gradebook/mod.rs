@@ -39,6 +39,7 @@ mod review;
 mod row;
 mod score;
 mod signs;
+mod stored;
 mod time;
 mod unassigned;
 

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_core::{Phrase, phrase, tr};
 
-use super::conflicts::{ImportedDecisions, alternatives};
+use super::conflicts::ImportedDecisions;
 use super::decisions::DecisionKeys;
 use super::export::DECISION_COLUMNS;
 use super::lms::{GradeColumn, is_points};
+use super::stored::alternatives;
 use super::{Decision, Decisions, Flag, FlagKind, Gradebook, MarkStatus, Row, Ruling};
 use crate::error::excerpt;
 use crate::points::Points;
