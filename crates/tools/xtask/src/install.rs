@@ -42,8 +42,11 @@ pub(crate) fn target(repository: &Repository, target: &str) -> Result<(), Failur
 
 /// Installs the tools that turn the compiled web app into a site.
 pub(crate) fn web_tools(repository: &Repository) -> Result<(), Failure> {
-    bindgen(repository, BINDGEN)?;
-    trunk(repository)
+    trunk(repository)?;
+    // Trunk runs `cargo metadata`, which needs the sources of every crate in the lock file. Download
+    // them while the app compiles. If this fails, Trunk tries again and reports the error.
+    let _ = repository.cargo(["fetch", "--quiet"]).ignore_stderr().run();
+    bindgen(repository, BINDGEN)
 }
 
 pub(crate) fn wasm_test_runner(repository: &Repository) -> Result<(), Failure> {
@@ -65,8 +68,18 @@ fn bindgen(repository: &Repository, program: &str) -> Result<(), Failure> {
     // Build in the workspace instead of using `cargo install`, so that the CLI and library versions
     // match.
     step(&format!("build {program} from source"), || {
+        // The app's build ends with one large crate. At a low priority, this build uses the core
+        // that is idle then, instead of delaying that crate's dependencies.
         repository
-            .cargo(["build", "--profile", "tools", "--bin", program, "--features", "bindgen"])
+            .low_priority_cargo([
+                "build",
+                "--profile",
+                "tools",
+                "--bin",
+                program,
+                "--features",
+                "bindgen",
+            ])
             .args(["--package", "bindgen-tools"])
             .run()
     })

@@ -96,6 +96,18 @@ impl Repository {
     pub(crate) fn cargo<'a>(&self, arguments: impl IntoIterator<Item = &'a str>) -> Cmd<'_> {
         self.program(cargo()).args(arguments).arg("--locked")
     }
+
+    /// Like [`Repository::cargo`], but yields the CPU to other processes if `nice` is available.
+    pub(crate) fn low_priority_cargo<'a>(
+        &self,
+        arguments: impl IntoIterator<Item = &'a str>,
+    ) -> Cmd<'_> {
+        let nice = || self.program("nice").args(["-n", "19"]).arg(cargo());
+        if nice().arg("--version").output().is_err() {
+            return self.cargo(arguments);
+        }
+        nice().args(arguments).arg("--locked")
+    }
 }
 
 fn cargo() -> OsString {
