@@ -227,8 +227,8 @@ fn long_version_vectors_leave_room_for_the_nodes() {
 #[test]
 fn a_matrix_groups_its_rows_by_side_until_shortly_after_healing() {
     for (end, caption) in [
-        (400, Some("partition B | A, C")),
-        (600, Some("partition B | A, C, healed at 500 ms")),
+        (400, Some("partition A, C | B")),
+        (600, Some("partition A, C | B, healed at 500 ms")),
         (3000, None),
     ] {
         let timeline = play(&format!("swim n3 x1~100 cut B-AC~500 heal~{end} end"));
@@ -236,7 +236,7 @@ fn a_matrix_groups_its_rows_by_side_until_shortly_after_healing() {
         let divider = drawing.elements.iter().find(|it| it.id == "members/partition");
         assert_eq!(divider.map(|it| it.description.as_str()), caption);
         let [a, b] = ["members/A", "members/B"].map(|it| bounds(&drawing, it).expect(it).top);
-        assert!(divider.map_or(a < b, |it| (b..a).contains(&it.area.top)), "at {end} ms");
+        assert!(divider.map_or(a < b, |it| (a..b).contains(&it.area.top)), "at {end} ms");
     }
 }
 

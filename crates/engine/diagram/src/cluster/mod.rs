@@ -17,9 +17,12 @@ pub(crate) mod node;
 pub(crate) mod partition;
 pub(crate) mod picture;
 pub(crate) mod reveal;
+mod seating;
 
 pub(crate) mod spread;
 pub(crate) mod tally;
+pub(crate) mod trail;
+mod walls;
 
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{

@@ -1,14 +1,15 @@
-//! Seats the sides of a network partition together, and builds the walls between them.
+//! The sides of a network partition, and what each can do.
 //!
-//! A wall cuts off each side but the largest. It passes between the seats and then between their
-//! captions.
+//! `seating` decides where the sides sit, and `walls` separates them.
 
 use quorate_core::status::{Ability, ProtocolStatus, RingStatus, Shortfall};
-use quorate_core::{CompactSort, Language, NodeId, Phrase, Tone, phrase, tr};
+use quorate_core::{Language, NodeId, Phrase, Tone, phrase, tr};
 use quorate_simulator::{Promise, World, components};
 
-use crate::cluster::layout::{CLEARANCE, Facing, Layout, RING_NODES_MAX, Seat};
-use crate::graphics::geometry::{Area, Point};
+use crate::cluster::layout::{CLEARANCE, Layout, RING_NODES_MAX};
+use crate::cluster::seating::{assign_seats, choose_arcs};
+use crate::cluster::walls::Walls;
+use crate::graphics::geometry::Point;
 
 /// The walls and regions that depict a network partition. Empty if the network is connected.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -36,9 +37,6 @@ pub struct Region {
     pub tone: Tone,
 }
 
-/// The piece of a wall from a gap between two seats to the edge of the tinted area.
-type Gate = [Point; 2];
-
 impl Partition {
     /// Also assigns the seats of `layout`.
     pub(crate) fn new(world: &World, layout: &mut Layout, language: Language) -> Self {
@@ -51,37 +49,18 @@ impl Partition {
         if sides.len() < 2 {
             return Self::default();
         }
-        let regions = sides.into_iter().map(|it| Region::new(it, world, language)).collect();
-        let mut partition = Self { boundaries: Vec::new(), regions };
-        partition.build_walls(layout);
-        partition
-    }
 
-    fn build_walls(&mut self, layout: &mut Layout) {
-        for (seat, node) in self.regions.iter().flat_map(|it| &it.members).enumerate() {
-            layout.seating[node.index()] = seat;
+        let arcs = choose_arcs(&sides, nodes);
+        layout.seating = assign_seats(&sides, &arcs, nodes);
+        let largest = arcs.iter().position(|arc| arc.side == sides.len() - 1).unwrap_or(0);
+        let walls = Walls::new(layout, &arcs, largest);
+
+        let mut regions =
+            Vec::from_iter(sides.into_iter().map(|side| Region::new(side, world, language)));
+        for (arc, outline) in arcs.iter().zip(walls.outlines) {
+            regions[arc.side].outline = outline;
         }
-        let [smaller @ .., largest] = &mut self.regions[..] else { return };
-        let Some(first) = smaller.first() else { return };
-        let area = tinted_area(layout);
-        let mut gates = vec![bottom_gate(layout, area, layout.gate(first.members.len() - 1).x)];
-        // The wall between the largest side and all the others.
-        let mut inner = vec![gates[0][0]];
-        let mut seated = 0;
-        for (index, region) in smaller.iter_mut().enumerate() {
-            let seats = &layout.seats[seated..seated + region.members.len()];
-            seated += seats.len();
-            let (from, to) = (gates[index], gate(layout, area, seated - 1, seats.len() == 1));
-            let corners = detour(layout, seats, from[0], to[0]);
-            region.outline = outline(area, from, to);
-            region.outline.extend(corners.iter().rev());
-            inner.extend(corners.into_iter().chain([to[0]]));
-            gates.push(to);
-        }
-        largest.outline = outline(area, gates[smaller.len()], gates[0]);
-        largest.outline.extend(&inner[1..inner.len() - 1]);
-        self.boundaries.extend(inner.windows(2).map(|it| [it[0], it[1]]));
-        self.boundaries.extend(gates);
+        Self { boundaries: walls.pieces, regions }
     }
 
     /// True if two nodes are on different sides of the partition. Always false for clients.
@@ -103,61 +82,6 @@ impl Partition {
         });
         (crossings.fold(1.0, f64::min) * from.distance(to) - CLEARANCE).max(0.0)
     }
-}
-
-/// The part of the view above the clients, which belong to no side.
-fn tinted_area(layout: &Layout) -> Area {
-    let Layout { bounds, seats, .. } = layout;
-    let below_nodes = seats[0].at.y + layout.outer_radius() + CLEARANCE;
-    Area { bottom: if layout.client_count() > 0 { below_nodes } else { bounds.bottom }, ..*bounds }
-}
-
-/// The gate after a seat. That of a lone node runs sideways where it can, because an upright wall
-/// beside the top or bottom seat would take half of its caption's room.
-fn gate(layout: &Layout, area: Area, seat: usize, is_lone: bool) -> Gate {
-    let at = layout.gate(seat);
-    let runs_sideways = is_lone && (at.y - layout.seats[seat].at.y).abs() > layout.radius;
-    let edge = match [seat, seat + 1].map(|it| layout.seats[it].facing) {
-        [Facing::Left, Facing::Left] => Point::new(area.left, at.y),
-        [Facing::Right, Facing::Right] => Point::new(area.right, at.y),
-        [Facing::Left, Facing::Up] | [Facing::Down, Facing::Left] if runs_sideways => {
-            Point::new(area.left, at.y)
-        }
-        [Facing::Up, Facing::Right] if runs_sideways => Point::new(area.right, at.y),
-        _ if layout.seats.len() == 2 => Point::new(at.x, area.top),
-        [Facing::Down, _] | [_, Facing::Down] => Point::new(at.x, area.bottom),
-        _ => Point::new(at.x, area.top),
-    };
-    [at, edge]
-}
-
-/// The gate before the first seat. It is at `x` if possible, which makes the wall straight.
-fn bottom_gate(layout: &Layout, area: Area, x: f64) -> Gate {
-    let first = layout.seats[0].at;
-    let x = x.max(first.x + layout.outer_radius() + layout.radius + CLEARANCE).min(area.center().x);
-    [first.y, area.bottom].map(|y| Point::new(x, y))
-}
-
-/// The corners of a wall that bends around its seats, if a straight one would touch them.
-fn detour(layout: &Layout, seats: &[Seat], from: Point, to: Point) -> Vec<Point> {
-    let inward = from.direction(to).right();
-    let depth = |seat: &Seat| inward.dot(seat.at.relative_to(from)) + layout.outer_radius();
-    let depth = seats.iter().map(depth).fold(f64::MIN, f64::max);
-    // Two gates coincide between the two nodes of a pair.
-    if depth <= 0.0 || from.distance(to) < 1.0 {
-        return Vec::new();
-    }
-    [from, to].map(|it| it.translated(inward, depth + CLEARANCE / 2.0)).to_vec()
-}
-
-/// The polygon that leaves through one gate, follows the edge clockwise and enters the other.
-fn outline(area: Area, from: Gate, to: Gate) -> Vec<Point> {
-    let angle = |at: Point| area.center().direction(at).degrees();
-    let after_start = |at: &Point| ((angle(*at) - angle(from[1]) + 360.0) * 100.0) as u32 % 36_000;
-    let mut corners = area.corners().to_vec();
-    corners.retain(|it| after_start(it) < after_start(&to[1]));
-    corners.compact_sort_by_key(after_start);
-    [&from[..], &corners, &[to[1], to[0]]].concat()
 }
 
 impl Region {

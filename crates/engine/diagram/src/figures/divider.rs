@@ -4,7 +4,7 @@
 use quorate_core::diagrams::{CutLinks, DiagramSource, Fate, Figure, Header, Transit, names};
 use quorate_core::text::format_duration;
 use quorate_core::time::SECOND;
-use quorate_core::{NodeId, NodeSet, Tick, tr};
+use quorate_core::{CompactSort, NodeId, NodeSet, Tick, tr};
 use quorate_simulator::components;
 
 use super::canvas::{Canvas, area};
@@ -33,7 +33,9 @@ impl<'a> Partition<'a> {
     pub(super) fn of(run: &DiagramSource<'a>) -> Option<Self> {
         let is_recent = |at| !run.time.has_reached(at + HEALED_DURATION + 1);
         let cuts = run.record.cuts().next_back().filter(|it| it.healed_at.is_none_or(is_recent))?;
-        let sides = components(run.state.processes.len(), &|from, to| cuts.contains(from, to));
+        let mut sides = components(run.state.processes.len(), &|from, to| cuts.contains(from, to));
+        // In this order, no row moves if each side's nodes are consecutive.
+        sides.compact_sort_by_key(|side| side[0]);
         let sides = sides.into_iter().map(NodeSet::from_iter).collect();
         Some(Self { cuts, sides })
     }

@@ -1,14 +1,18 @@
 //! Checks how network partitions are drawn in lessons.
 
+use quorate_conformance::legibility::defects;
 use quorate_core::{Language, Tone};
-use quorate_diagram::{ClusterDiagram, ClusterOptions, Point, Size};
+use quorate_diagram::{
+    ClusterDiagram, ClusterDrawing, ClusterOptions, Frame, Highlights, Point, Size,
+};
 
 use super::{check_every_step, timeline};
+use crate::common::Failures;
 
 const SIZES: [Size; 2] = [Size::new(840.0, 550.0), Size::new(390.0, 452.0)];
 
 #[test]
-fn sides_sit_together() {
+fn sides_sit_together_and_few_nodes_move() {
     let diagram = |faults: &str| {
         let run = timeline(&format!("raft n5 c1 w0{faults}"), 30);
         ClusterDiagram::new(run.world(), &ClusterOptions::default())
@@ -16,9 +20,11 @@ fn sides_sit_together() {
     let whole = diagram("");
     for (faults, order) in [
         ("~9 cut BDE-AC", "ACBDE"),
-        ("~9 cut ABC-DE", "DEABC"),
-        ("~9 cut C-ABDE", "CABDE"),
-        ("~9 cut AD-BCE~9 cut C-BE", "CADBE"),
+        ("~9 cut ABC-DE", "ABCDE"),
+        ("~9 cut AE-BCD", "ABCDE"),
+        ("~9 cut BE-ACD", "ADCBE"),
+        ("~9 cut AE-BCD~9 cut B-CD", "ABCDE"),
+        ("~9 cut AD-BCE~9 cut B-CE", "ABCED"),
         ("~9 cut AC-BDE~20 heal", "ABCDE"),
     ] {
         let split = diagram(faults);
@@ -38,13 +44,7 @@ fn walls_avoid_nodes_and_stop_messages() {
     check_every_step(|context, failures| {
         for size in SIZES {
             let diagram = context.diagram(&context.worlds[0], size, Language::English);
-            let walls = &diagram.partition.boundaries;
-            let distance = |at: Point| {
-                let points = walls.iter().flat_map(|it| {
-                    (0..=100).map(|step| it[0].lerp(it[1], f64::from(step) / 100.0))
-                });
-                points.map(|it| it.distance(at)).fold(f64::MAX, f64::min)
-            };
+            let distance = |at| distance_to_walls(&diagram, at);
             let is_clear = diagram.nodes.iter().all(|it| distance(it.at) > diagram.layout.radius);
             failures.check(is_clear, || format!("{}: a wall touches a node", context.name));
             for message in diagram.messages.iter().filter(|it| it.is_blocked_by_partition) {
@@ -82,6 +82,77 @@ fn an_isolated_node_stands_only_on_its_own_side() {
             }
         }
     }
+}
+
+/// Every division of the ring into two arcs, as the nodes of each.
+fn arc_divisions(nodes: usize) -> impl Iterator<Item = [String; 2]> {
+    let names = &"ABCDEFGHIJKMNOPQ"[..nodes];
+    let bounds = (1..nodes).flat_map(move |end| (0..end).map(move |start| (start, end)));
+    bounds.map(|(start, end)| {
+        [names[start..end].to_owned(), [&names[..start], &names[end..]].concat()]
+    })
+}
+
+#[test]
+fn a_division_into_arcs_moves_no_node_and_its_wall_covers_nothing() {
+    // A laptop, a phone and an embed.
+    const VIEWS: [Size; 3] =
+        [Size::new(768.0, 500.0), Size::new(390.0, 280.0), Size::new(400.0, 292.0)];
+    let mut failures = Failures::default();
+    for (nodes, clients) in (3..=16).flat_map(|nodes| [0, 2].map(|it| (nodes, it))) {
+        let start = format!("raft n{nodes} c{clients} w0~1 fire B election");
+        let whole = timeline(&start, 101);
+        for [one, other] in arc_divisions(nodes) {
+            let split = timeline(&format!("{start}~100 cut {one}-{other}"), 101);
+            for size in VIEWS {
+                let options =
+                    ClusterOptions { size, shows_facts: true, ..ClusterOptions::default() };
+                let before = ClusterDiagram::new(whole.world(), &options);
+                let diagram = ClusterDiagram::new(split.world(), &options);
+                for fault in wall_faults(&before, &diagram) {
+                    failures.check(false, || {
+                        format!("{one}-{other} c{clients} at {}: {fault}", size.width)
+                    });
+                }
+            }
+        }
+    }
+    failures.report();
+}
+
+fn wall_faults(before: &ClusterDiagram, diagram: &ClusterDiagram) -> Vec<String> {
+    let mut faults = Vec::new();
+    for (node, earlier) in diagram.nodes.iter().zip(&before.nodes) {
+        if node.at != earlier.at {
+            faults.push(format!("{} has moved", node.id));
+        }
+        if distance_to_walls(diagram, node.at) <= diagram.layout.radius {
+            faults.push(format!("a wall crosses {}", node.id));
+        }
+        for region in &diagram.partition.regions {
+            if is_inside(node.at, &region.outline) != region.members.contains(&node.id) {
+                faults.push(format!("{} has the wrong tint", node.id));
+            }
+        }
+    }
+
+    let mut drawing = ClusterDrawing::default();
+    let mut frame = Frame::default();
+    drawing.update(diagram, &Highlights::default());
+    diagram.frame(0, &mut frame);
+    for defect in defects(&drawing.shape(diagram, &frame)) {
+        if defect.obstacle.contains("partition-line") {
+            faults.push(format!("a wall hides {:?}", defect.text));
+        }
+    }
+    faults
+}
+
+fn distance_to_walls(diagram: &ClusterDiagram, at: Point) -> f64 {
+    let walls = diagram.partition.boundaries.iter();
+    let points =
+        walls.flat_map(|it| (0..=100).map(|step| it[0].lerp(it[1], f64::from(step) / 100.0)));
+    points.map(|it| it.distance(at)).fold(f64::MAX, f64::min)
 }
 
 #[test]

@@ -7,6 +7,7 @@ use super::label::Label;
 use crate::cluster::ClusterDiagram;
 use crate::cluster::layout::{CLEARANCE, LOG_MARGIN, Seat};
 use crate::cluster::partition::Region;
+use crate::cluster::walls::WALL_WIDTH;
 use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
@@ -17,8 +18,6 @@ use crate::graphics::shape::Shape;
 const TITLE_SHARE: f64 = 0.215;
 /// The distance from a title to the corner of the view.
 const TITLE_MARGIN: f64 = 4.0;
-/// The width of a wall's stroke.
-const WALL_WIDTH: f64 = 5.0;
 
 /// Renders two layers: the tints, and the walls.
 pub(super) fn regions_and_walls(diagram: &ClusterDiagram) -> [Shape; 2] {
@@ -38,45 +37,71 @@ pub(super) fn regions_and_walls(diagram: &ClusterDiagram) -> [Shape; 2] {
     [regions, walls.with(Shape::path("partition-line", &path))]
 }
 
-/// The verdict of the largest side in the top right corner, and that of the others on the left.
+/// The verdict of the smaller sides at the left or right edge of the view, whichever is nearer to
+/// them, and that of the largest side at the other edge.
 pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
     let [smaller @ .., largest] = &diagram.partition.regions[..] else { return Vec::new() };
     if diagram.hides(ClusterDetail::Notes) {
         return Vec::new();
     }
-    let bounds = diagram.layout.bounds.expanded(-TITLE_MARGIN);
-    let [left, right, ..] = diagram.layout.bounds.corners();
+    let bounds = diagram.layout.bounds;
+    let [left, right, ..] = bounds.corners();
+    let seats = largest.members.iter().filter_map(|node| diagram.position(*node));
+    let rightward: f64 = seats.map(|at| at.x - bounds.center().x).sum();
+    // A side that is centered but for rounding keeps the right edge.
+    let (near, far) = if rightward < -1.0 { (right, left) } else { (left, right) };
+
     let mut titles = Vec::new();
-    let mut top = bounds.top;
-    for sides in smaller.chunk_by(|one, other| one.progress_label == other.progress_label) {
-        let label = title(sides, left, diagram);
-        if sides.len() == smaller.len() && sides.iter().all(|it| !it.outline.contains(&left)) {
-            top = title_top(&sides[0], label.size.height, diagram);
-        }
-        let area = Area::at(Point::new(bounds.left, top), label.size);
-        top = area.bottom;
+    let mut add = |sides: &[Region], corner: Point, top: Option<f64>| {
+        let label = title(sides, corner, diagram);
+        let top = top.unwrap_or_else(|| title_top(&sides[0], corner, label.size.height, diagram));
+        let x = if corner == left {
+            left.x + TITLE_MARGIN
+        } else {
+            right.x - TITLE_MARGIN - label.size.width
+        };
+        let area = Area::at(Point::new(x, top), label.size);
         titles.push((label, area));
+        area.bottom
+    };
+
+    // Sides with different verdicts each need a title, and these form a column from the corner.
+    let mut top = bounds.top + TITLE_MARGIN;
+    for sides in smaller.chunk_by(|one, other| one.progress_label == other.progress_label) {
+        let has_corner = sides.iter().any(|side| side.outline.contains(&near));
+        if sides.len() == smaller.len() && !has_corner {
+            add(sides, near, None);
+        } else {
+            top = add(sides, near, Some(top));
+        }
     }
+
     // Without quorums, the largest side is simply the rest of the cluster.
-    if diagram.partition.regions.iter().all(|it| !it.has_verdict)
-        && smaller.iter().all(|it| it.members.len() < largest.members.len())
-    {
-        return titles;
+    let is_rest = diagram.partition.regions.iter().all(|side| !side.has_verdict)
+        && smaller.iter().all(|side| side.members.len() < largest.members.len());
+    if !is_rest {
+        add(std::slice::from_ref(largest), far, None);
     }
-    let label = title(std::slice::from_ref(largest), right, diagram);
-    let area = Area::at(Point::new(bounds.right - label.size.width, bounds.top), label.size);
-    titles.push((label, area));
     titles
 }
 
-/// The place for the title of a side that ends below the corner: under its wall if that leaves room
-/// for a caption, or else at its lower edge.
-fn title_top(side: &Region, height: f64, diagram: &ClusterDiagram) -> f64 {
+/// The place for a side's title at the edge below `corner`. That is the corner itself, unless the
+/// side is at the bottom. Its title then stands under its wall if that leaves room for a caption, or
+/// else at its lower edge.
+fn title_top(side: &Region, corner: Point, height: f64, diagram: &ClusterDiagram) -> f64 {
     let bounds = diagram.layout.bounds;
-    let edge = side.outline.iter().filter(|it| it.x == bounds.left).map(|it| it.y);
-    let below_wall = edge.fold(f64::MAX, f64::min) + CLEARANCE / 2.0 + TITLE_MARGIN;
+    let along_edge = || side.outline.iter().filter(|at| at.x == corner.x).map(|at| at.y);
+    let is_at_bottom = along_edge().any(|y| y > diagram.layout.seats[0].at.y);
+    if side.outline.contains(&corner) || !is_at_bottom {
+        return bounds.top + TITLE_MARGIN;
+    }
+
+    let below_wall = along_edge().fold(f64::MAX, f64::min) + CLEARANCE / 2.0 + TITLE_MARGIN;
     let mut nodes = side.members.iter().filter_map(|it| diagram.position(*it));
-    if nodes.all(|at| below_wall + height <= at.y - diagram.layout.radius) {
+    // Without captions, the ring is so wide that only the corners are free.
+    if diagram.layout.has_captions
+        && nodes.all(|at| below_wall + height <= at.y - diagram.layout.radius)
+    {
         return below_wall;
     }
     let mut bottom = side.outline.iter().map(|it| it.y).fold(bounds.top, f64::max);
