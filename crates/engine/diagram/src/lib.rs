@@ -60,6 +60,7 @@ pub use cluster::node::{NodeVisual, TimerVisual};
 pub use cluster::partition::{Partition, Region};
 pub use cluster::picture::ClusterPicture;
 pub use cluster::reveal::{node_fields, packet_fields};
+pub use cluster::trail::{MessageTrail, Sighting};
 
 pub use cluster::spread::{PropagationTrace, SpreadCurves, compartments};
 pub use cluster::tally::FinalTally;

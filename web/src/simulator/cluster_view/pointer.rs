@@ -2,6 +2,7 @@
 
 use quorate_core::NodeId;
 use quorate_diagram::Point;
+use quorate_player::Mode;
 use quorate_simulator::MessageId;
 use web_sys::Element;
 use yew::{Callback, MouseEvent, NodeRef, PointerEvent, TargetCast, UseStateHandle};
@@ -39,7 +40,7 @@ impl ClusterViewInput {
             if app.run.tool == Tool::Cut {
                 return;
             }
-            match aimed_target(&sim, &host, &event) {
+            match catch_target(&sim, &host, &event) {
                 Selection::Node(node) if event.shift_key() && !node.is_client() => {
                     app.dispatch(AppAction::TogglePartition(node));
                 }
@@ -62,7 +63,7 @@ impl ClusterViewInput {
         let sim = self.sim.clone();
         let side = self.sim.session.side();
         Callback::from(move |event: MouseEvent| {
-            let target = aimed_target(&sim, &host, &event);
+            let target = catch_target(&sim, &host, &event);
             if target != Selection::Nothing {
                 event.prevent_default();
                 dispatcher.dispatch(AppAction::Select(target));
@@ -128,14 +129,31 @@ impl ClusterViewInput {
     }
 }
 
-/// Like [`event_target`], but a nearby message takes precedence over a link or the background.
-fn aimed_target(sim: &SimulatorContext, host: &NodeRef, event: &MouseEvent) -> Selection {
+/// Like [`event_target`], but a nearby message takes precedence over a link or the background. If
+/// that message has just arrived, free play rewinds to the frame at which the user has aimed.
+fn catch_target(sim: &SimulatorContext, host: &NodeRef, event: &MouseEvent) -> Selection {
     let target = event_target(event);
     if matches!(target, Selection::Node(_) | Selection::Message(_)) {
         return target;
     }
-    let (point, reach) = (svg_position(sim, host, event), MESSAGE_REACH / sim.renderer.scale());
-    sim.renderer.with_svg(|svg| svg.message_near(point, reach)).flatten().unwrap_or(target)
+
+    let point = svg_position(sim, host, event);
+    let reach = MESSAGE_REACH / sim.renderer.scale();
+    let is_moving = sim.is_playing() && sim.app.run.menu.is_none();
+    let sighting = sim.renderer.with_svg(|svg| svg.message_near(point, reach, is_moving));
+    let Some(sighting) = sighting.flatten() else { return target };
+
+    let has_arrived = sim.session.read(|session| {
+        sighting.time < session.clock()
+            && session.world().in_flight().all(|message| message.id != sighting.message)
+    });
+    if has_arrived {
+        if sim.mode() != Mode::FreePlay {
+            return target;
+        }
+        sim.session.seek(sighting.time);
+    }
+    Selection::Message(sighting.message)
 }
 
 /// Returns the message, node or link that an event targets.

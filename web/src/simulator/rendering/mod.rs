@@ -6,7 +6,8 @@ mod static_image;
 
 use quorate_core::{NodeId, Tick};
 use quorate_diagram::{
-    ClusterDiagram, ClusterDrawing, ClusterOptions, Frame, Highlights, Point, Shape,
+    ClusterDiagram, ClusterDrawing, ClusterOptions, Frame, Highlights, MessageTrail, Point, Shape,
+    Sighting,
 };
 use quorate_player::Session;
 use yew::Html;
@@ -32,6 +33,7 @@ pub(crate) struct ClusterSvg {
     diagram: Option<ClusterDiagram>,
     drawing: ClusterDrawing,
     frame: Frame,
+    trail: MessageTrail,
     diagram_key: Option<DiagramKey>,
     /// True if nodes glide to their seats. They follow a change of size at once.
     is_gliding: bool,
@@ -61,6 +63,7 @@ impl ClusterSvg {
             diagram: None,
             drawing: ClusterDrawing::default(),
             frame: Frame::default(),
+            trail: MessageTrail::default(),
             diagram_key: None,
             cut_line: None,
             is_gliding: false,
@@ -101,9 +104,14 @@ impl ClusterSvg {
         }
     }
 
-    /// Returns the message nearest to a point, if it is within `reach`.
-    pub(crate) fn message_near(&self, point: Point, reach: f64) -> Option<Selection> {
-        self.diagram.as_ref()?.message_near(&self.frame, point, reach).map(Selection::Message)
+    /// See [`MessageTrail::nearest`].
+    pub(crate) fn message_near(
+        &self,
+        point: Point,
+        reach: f64,
+        is_moving: bool,
+    ) -> Option<Sighting> {
+        self.trail.nearest(point, reach, is_moving)
     }
 
     /// Draws the session at its current playback time.
@@ -143,6 +151,7 @@ impl ClusterSvg {
         if !animates {
             diagram.pin_messages(&mut self.frame);
         }
+        self.trail.record(diagram, &self.frame, now_ms());
         self.update_dom();
     }
 

@@ -4,7 +4,6 @@
 //! A [`Frame`] reuses its buffers, so animating at 60 frames per second does not allocate.
 
 use quorate_core::Tick;
-use quorate_simulator::MessageId;
 
 use crate::cluster::emphasis::MessageStyle;
 use crate::cluster::marker::named_size;
@@ -55,8 +54,6 @@ const STEEP_SINE: f64 = 0.7;
 const OVERLAP_WINDOW: usize = 3;
 /// The position of a message in reduced-motion mode, as a fraction of its path.
 const REDUCED_MOTION_PROGRESS: f64 = 0.62;
-/// The part of its path that a featured message covers within a reaction time of 200 ms.
-const REACTION_FRACTION: f64 = 0.2;
 /// The length of a lost message's fade-out, as a fraction of its path.
 const FADE_FRACTION: f64 = 0.15;
 /// The minimum distance from a marker to the edge of the view.
@@ -100,23 +97,6 @@ impl ClusterDiagram {
             position.at = self.clamp_to_view(aside);
             frame.messages.push(position);
         }
-    }
-
-    /// The visible message nearest to a point, if it is within `reach`. A pointer lags behind a
-    /// moving target, so the path that a message has just covered counts too.
-    #[must_use]
-    pub fn message_near(&self, frame: &Frame, point: Point, reach: f64) -> Option<MessageId> {
-        let mut nearest = (reach, None);
-        for (message, position) in self.messages.iter().zip(&frame.messages) {
-            let wake = message.at((position.progress - REACTION_FRACTION).max(0.0));
-            let direction = wake.direction(position.at);
-            let along = direction.dot(point.relative_to(wake)).min(wake.distance(position.at));
-            let distance = point.distance(wake.translated(direction, along.max(0.0)));
-            if distance <= nearest.0 && position.opacity > 0.0 && !message.is_unsent() {
-                nearest = (distance, Some(message.id));
-            }
-        }
-        nearest.1
     }
 
     /// Pins each message at a fixed point on its path, for users who prefer reduced motion.
