@@ -127,6 +127,10 @@ pub enum Counted {
     Nodes,
     /// The voting members.
     Voters,
+    /// The voters of a joint configuration's old configuration.
+    OldVoters,
+    /// The voters of its new configuration.
+    NewVoters,
     /// The acceptors.
     Acceptors,
     /// The replicas of a key.
@@ -142,6 +146,8 @@ pub enum Counted {
 pub enum Threshold {
     /// The protocol's only kind.
     Quorum,
+    /// A majority of the old voters and a majority of the new ones, which has no single size.
+    Joint,
     /// The quorum that elects a leader, if it differs from the one that commits.
     Election,
     /// The quorum that commits, if it differs from the one that elects.
@@ -282,7 +288,7 @@ pub struct MembershipStatus {
     pub unknown: usize,
     /// The nodes that are not members, although a member still counts on them.
     pub undetected: Vec<NodeId>,
-    /// The nodes that are not members, and whose failure is detected.
+    /// The nodes that are not members, and that the members regard as failed or have forgotten.
     pub detected: Vec<NodeId>,
     /// Whether the members can correct their wrong opinions.
     pub converge: Ability,

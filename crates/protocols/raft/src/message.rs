@@ -9,8 +9,9 @@ use crate::state::extensions::{BacktrackingHint, IndexedRead, SnapshotChunk};
 /// A Raft message. The transport identifies the sender, so no `candidateId` or `leaderId` is sent.
 /// A variant's `term` is the sender's `currentTerm`.
 ///
-/// Add new variants at the end: a shared link contains a digest of the run, and reordering variants
-/// or fields would change that digest.
+/// Add new variants at the end: a shared link contains a digest of the run, which changes if you
+/// reorder variants, or add or reorder fields. A field that is only displayed can be
+/// [`Unhashed`](quorate_core::Unhashed).
 #[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Message {

@@ -1,6 +1,6 @@
 //! Whether a set of servers can elect a leader and commit.
 
-use quorate_core::status::{Ability, Counted, LogStatus, QuorumCount, Shortfall};
+use quorate_core::status::{Ability, Counted, LogStatus, QuorumCount, Shortfall, Threshold};
 use quorate_core::{Cluster, NodeId, NodeSet, majority, phrase, text};
 
 use crate::{Configuration, Disk, Monitor, Raft};
@@ -67,8 +67,19 @@ fn can_win((node, candidate, log): Server<'_>, servers: &[Server<'_>]) -> bool {
     may_campaign && configurations.latest.is_quorum(voters.map(|(voter, ..)| *voter).collect())
 }
 
-/// Counts the voters. Of a joint configuration's two majorities, it counts one that is missing.
+/// Counts the voters. If one of a joint configuration's two majorities is missing, it counts that.
 fn count(configuration: Configuration, nodes: NodeSet) -> QuorumCount {
     let voters = configuration.voters_lacking_majority(nodes);
-    QuorumCount::new(Counted::Voters, voters, nodes, majority(voters.len()))
+    let needed = majority(voters.len());
+    if !configuration.is_joint() {
+        return QuorumCount::new(Counted::Voters, voters, nodes, needed);
+    }
+    let (counted, members) = if configuration.is_quorum(nodes) {
+        (Counted::Voters, configuration.all_voters())
+    } else if voters == configuration.old_voters {
+        (Counted::OldVoters, voters)
+    } else {
+        (Counted::NewVoters, voters)
+    };
+    QuorumCount { threshold: Threshold::Joint, ..QuorumCount::new(counted, members, nodes, needed) }
 }

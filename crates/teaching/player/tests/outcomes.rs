@@ -108,6 +108,17 @@ const SCRIPTS: &[&str] = &[
     "swim ~ 2s net loss 10% ~ 11s end",
     "detectors ~ 2s end",
     "bully ~ 1s drop every any-any ~ 1001 end",
+    // A write that no running node has is not convergence.
+    "1.rumor.n16.c1.x2506707715~40.X.L.S5~164082u.crash.D~556082u.end",
+    "anti-entropy n3 w0 ~ 40 X A S5 ~ 5s cut A-BC ~ 5100 X A S6 ~ 6s crash A ~ 6s heal ~ 9s end",
+    "rumor n3 w0 ~ 0 cut A-BC ~ 40 X A S5 ~ 1s crash A ~ 1s disk A wipe ~ 2s start A ~ 3s end",
+    // A joint configuration has no single quorum size.
+    "raft n5 c1 w0 spares=2 membership=joint autoleave=0 ~ 10 fire C election ~ \
+     300 admin C add D ~ 300 admin C add E ~ 900 end",
+    "raft n5 c1 w0 spares=2 membership=joint autoleave=0 ~ 10 fire C election ~ \
+     300 admin C add D ~ 300 admin C add E ~ 1s crash AB ~ 3s end",
+    // No node has ever heard of D, so none has detected its failure.
+    "detectors n4 ~ 0 crash D ~ 500 end",
 ];
 
 #[test]

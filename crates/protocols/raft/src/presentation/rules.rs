@@ -45,8 +45,8 @@ quorate_core::rules! {
         "{node} does not commit index {index}: a majority has the entry, but it is from a term \
          earlier than {term}";
     LACKS_MAJORITY(node, entry, count, servers) from "Raft §5.3" =
-        "{node} cannot commit {entry} yet: it has acknowledgments from only {count} of {servers} \
-         servers";
+        "{node} cannot commit index {entry} yet: it has acknowledgments from only {count} of \
+         {servers} servers";
     ANSWERS_AGAIN(node, operation) from "Thesis §6.3" =
         "{node} has already applied {operation} and returns the stored result";
     IGNORES_REPEATED(node, operation) from "Thesis §6.3" =
@@ -115,8 +115,8 @@ quorate_core::rules! {
     REFUSES_OUTSIDER(node, candidate) from "Quorate; cf. Thesis §4.1, §4.2.3" =
         "{node} rejects {candidate} and keeps its term: {candidate} is not a voter";
     LACKS_MAJORITY_OF(node, entry, count, voters) from "Thesis §4.1, §4.3" =
-        "{node} cannot commit {entry} yet: it has acknowledgments from only {count} of the voters \
-         {voters}";
+        "{node} cannot commit index {entry} yet: it has acknowledgments from only {count} of the \
+         voters {voters}";
     TAKES_SNAPSHOT(node, index) from "Raft §7" =
         "{node} takes a snapshot and compacts its log up to index {index}";
     SENDS_SNAPSHOT(node, peer, next, index) from "Raft §7" =

@@ -3,7 +3,7 @@
 use quorate_core::status::{
     Ability, DisseminationStatus, MembershipStatus, ProtocolStatus, Reach, Shortfall,
 };
-use quorate_core::{Argument, NodeId, NodeSet, Operation, Text, text, tr};
+use quorate_core::{Argument, NodeId, NodeSet, Operation, Outcome, Text, text, tr};
 use quorate_simulator::{Packet, Promise};
 
 use super::shortfall::Scope;
@@ -24,6 +24,9 @@ impl Observer<'_> {
             let mut senders = self.world.arriving().map(|message| message.id.from);
             if senders.any(|sender| !sender.is_client() && !self.is_member(sender)) {
                 return self.in_aftermath(tr!(language, "Not yet agreed."), &fact);
+            }
+            if let Some(lost) = self.lost_write(all) {
+                return lost;
             }
             // Nodes may still be gossiping, so the cluster need not look settled.
             return self.settled(Goal::new(
@@ -61,6 +64,47 @@ impl Observer<'_> {
             outcome.headline = headline.as_str(language).to_owned();
         }
         outcome
+    }
+
+    /// Describes a write that the running members agree to lack, which is no success.
+    fn lost_write(&self, all: &DisseminationStatus) -> Option<ClusterOutcome> {
+        if all.latest.is_some() {
+            return None;
+        }
+        let (write, reason) = match self.write_on_down_nodes(all) {
+            Some(write) => (write, tr!(self.language, "Only nodes that are down have it.").into()),
+            None if all.has_data => return None,
+            // A disk that was wiped, or that lost a write, has taken the only copy with it.
+            None => (self.acknowledged_write()?, self.running_count()),
+        };
+        let headline = tr!(self.language, "No running node has {write}.");
+        Some(self.outcome(OutcomeKind::Neutral, &headline, reason))
+    }
+
+    /// The latest write, if only nodes that are down have it.
+    fn write_on_down_nodes(&self, running: &DisseminationStatus) -> Option<Operation> {
+        let nodes = self.world.processes().len();
+        if self.running.len() == nodes {
+            return None;
+        }
+        let nodes = Vec::from_iter((0..nodes as u16).map(NodeId::new));
+        let ProtocolStatus::Dissemination(all) = self.world.status(&nodes)? else { return None };
+        let Reach { update, holders } = all.latest?;
+        // A running node that has purged a deletion counts as one of its holders.
+        (holders + running.members <= all.members).then_some(update)
+    }
+
+    /// A value whose write was acknowledged, provided that no client has ever deleted a key.
+    fn acknowledged_write(&self) -> Option<Operation> {
+        let mut write = None;
+        for request in self.world.clients().iter().flat_map(|client| client.operations().iter()) {
+            match (request.command.operation, request.returned) {
+                (Operation::Delete { .. }, _) => return None,
+                (set @ Operation::Set { .. }, Some((_, Outcome::Done(_)))) => write = Some(set),
+                _ => {}
+            }
+        }
+        write
     }
 
     /// True if two running members agree, so that a message between them can change nothing.
@@ -141,8 +185,11 @@ impl Observer<'_> {
         );
         if !status.detected.is_empty() {
             let detected = match named(&status.detected) {
-                Some(nodes) => text!("The failure of {nodes} was detected."),
-                None => text!("{count} failures were detected.", count = status.detected.len()),
+                Some(nodes) => text!("No member lists {nodes} as alive."),
+                None => text!(
+                    "No member lists the {count} absent nodes as alive.",
+                    count = status.detected.len()
+                ),
             };
             reason = self.join(&detected.render(language), &reason);
         }

@@ -73,6 +73,8 @@ impl Observer<'_> {
         let amount = match counted {
             Counted::Nodes => tr!(language, "{present} of {total} nodes"),
             Counted::Voters => tr!(language, "{present} of {total} voters"),
+            Counted::OldVoters => tr!(language, "{present} of {total} old voters"),
+            Counted::NewVoters => tr!(language, "{present} of {total} new voters"),
             Counted::Acceptors => tr!(language, "{present} of {total} acceptors"),
             Counted::Replicas(key) => tr!(language, "{present} of {key}'s {total} replicas"),
             Counted::Weight => tr!(language, "{present} of {total} weighted votes"),
@@ -110,6 +112,10 @@ impl Observer<'_> {
         };
         match threshold {
             Threshold::Quorum => tr!(language, "{have}, and a quorum needs {needed}."),
+            Threshold::Joint => tr!(
+                language,
+                "{have}, and a quorum needs a majority of both the old and the new voters."
+            ),
             Threshold::Election => tr!(language, "{have}, and electing a leader needs {needed}."),
             Threshold::Commit => tr!(language, "{have}, and committing needs {needed}."),
             Threshold::Read => tr!(language, "{have}, and R is {needed}."),

@@ -20,8 +20,8 @@ quorate_core::rules! {
     LEADS(node, ballot, count) from "Paxos Made Simple §3" marks Election =
         "{node} has promises from a quorum of {count} and becomes leader for ballot {ballot}";
     ADOPTS(node, slot, decree, ballot) from "Paxos Made Simple §2.2, P2c; §3" is adoption =
-        "{node} re-proposes {decree} in slot {slot} because it may have been chosen in ballot \
-         {ballot}";
+        "{node} re-proposes {decree} in slot {slot}: the highest reported ballot ({ballot}) has \
+         it";
     FILLS_GAP(node, slot) from "Paxos Made Simple §3" =
         "{node} fills the gap in slot {slot} with a no-op because no promise reports a value for \
          it";
