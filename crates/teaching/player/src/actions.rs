@@ -99,7 +99,9 @@ impl Player {
             self.leave_lesson();
             self.play();
         }
-        self.act(side, actions, Cause::UserAction);
+        // The automatic write would start a second story in the middle of the fault's.
+        let cancels_write = self.mode() == Mode::FreePlay && actions.iter().any(Action::is_fault);
+        self.apply(side, actions, Cause::UserAction, cancels_write);
     }
 
     /// True if the lesson would never show the effect of the actions, because time does not pass
@@ -117,6 +119,10 @@ impl Player {
     }
 
     pub(crate) fn act(&mut self, side: RunSide, actions: Vec<Action>, cause: Cause) {
+        self.apply(side, actions, cause, false);
+    }
+
+    fn apply(&mut self, side: RunSide, actions: Vec<Action>, cause: Cause, cancels_write: bool) {
         // A lesson's requested action replaces one that the scenario already has.
         let is_requested = actions == self.requested_action().as_slice();
         if actions.is_empty() || !(is_requested || self.has_room_for(actions.len())) {
@@ -128,6 +134,7 @@ impl Player {
         {
             self.seek(start);
         }
+        self.is_untouched = false;
         let preempts_step = self.can_preempt_step();
         self.push_undo();
         if preempts_step {
@@ -136,7 +143,7 @@ impl Player {
             self.run_pending_event();
         }
         for action in actions {
-            self.act_once(side, action);
+            self.act_once(side, action, cancels_write);
         }
         self.sync_lesson(cause);
         if preempts_step {
@@ -144,12 +151,13 @@ impl Player {
         }
     }
 
-    fn act_once(&mut self, side: RunSide, action: Action) {
+    fn act_once(&mut self, side: RunSide, action: Action, cancels_write: bool) {
         let is_shared = self.is_shared(side, &action);
         let mut context = ActionContext {
             mode: self.mode(),
             requested: self.requested_action(),
             shared: Vec::new(),
+            cancels_write,
         };
         if self.is_comparison() {
             self.advance_to_idle_tick();

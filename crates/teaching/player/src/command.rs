@@ -46,6 +46,11 @@ pub enum Command {
     /// Applies faults or requests at the playback position, as one undo step. At a lesson's last
     /// step, it also leaves the lesson and plays.
     Act(Vec<Action>),
+    /// Sends [`Player::next_write`], after [`Self::SkipStartUp`].
+    Write,
+    /// If a new run's first election or ring formation is playing untouched, cancels the automatic
+    /// write, and skips to the time at which the cluster has settled.
+    SkipStartUp,
     /// Applies an action for a host page, which controls the lesson and playback itself.
     ActForHost(Action),
     /// Answers a script's prompt with the option that has this index.
@@ -143,6 +148,8 @@ impl Player {
             }
 
             Command::Act(actions) => self.act_for_user(side, actions),
+            Command::Write => self.write(),
+            Command::SkipStartUp => self.skip_start_up(),
             Command::ActForHost(action) => self.act(side, vec![action], Cause::UserAction),
             Command::Choose(choice) => self.choose(choice),
             Command::SkipChoices => {
@@ -191,6 +198,7 @@ impl Player {
     }
 
     fn seek_target(&mut self, side: RunSide, target: Target) {
+        self.is_untouched = false;
         // Positions within a tick are not comparable across runs, so two runs move by whole ticks.
         let tick = match (target, self.second.is_some()) {
             (Target::Time(tick), _) => Some(tick),

@@ -126,6 +126,7 @@ impl Player {
     }
 
     pub(crate) fn play_next_sentence(&mut self) {
+        self.is_untouched = false;
         if self.can_guide() {
             let left = &mut self.guide.sentences_left;
             *left = Some(left.unwrap_or(0) + 1);
@@ -134,6 +135,7 @@ impl Player {
     }
 
     pub(crate) fn play_previous_sentence(&mut self) {
+        self.is_untouched = false;
         if !self.can_guide() {
             return;
         }

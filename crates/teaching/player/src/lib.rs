@@ -18,6 +18,7 @@
 //! | `outcome` | How a run ended, from the status that its protocol states |
 //! | `lesson`, `figure` | The rules of those modes |
 //! | `actions`, `undo` | Faults, requests and answers to a script's prompts |
+//! | `write`, `start_up` | The one-click write, and skipping a new run's first election |
 //! | `session` | One run: its timeline, seeks, verdicts and breakpoints |
 
 mod actions;
@@ -37,9 +38,11 @@ mod player;
 mod random_tests;
 mod session;
 mod speed;
+mod start_up;
 #[cfg(test)]
 mod testing;
 mod undo;
+mod write;
 
 pub use command::{Command, Target};
 pub use figure::FigureOptions;
@@ -57,3 +60,4 @@ pub use session::{
     skip_idle_start, textbook_case,
 };
 pub use speed::{PaceChoice, Speed};
+pub use write::FIRST_VALUE;

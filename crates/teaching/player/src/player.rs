@@ -1,5 +1,7 @@
 //! The player's state, and the clock that the runs of a comparison share.
 
+use std::cell::OnceCell;
+
 use quorate_core::{Language, Tick};
 use quorate_lesson::RunSide;
 use quorate_scenario::{Annotation, Scenario, SecondRun};
@@ -24,6 +26,10 @@ pub struct Player {
     pub(crate) guided_revision: u64,
     pub(crate) is_playing: bool,
     pub(crate) is_held: bool,
+    /// True until the user pauses, moves the playback position or acts.
+    pub(crate) is_untouched: bool,
+    /// The time to which a new run can skip, once that has been needed.
+    pub(crate) end_of_start_up: OnceCell<Option<Tick>>,
     /// The index of the lesson step whose answer or takeaway is revealed.
     pub(crate) revealed_step: Option<usize>,
     /// Counts the changes that are not part of a run.
@@ -68,6 +74,8 @@ impl Player {
             guided_revision: 0,
             is_playing: false,
             is_held: false,
+            is_untouched: true,
+            end_of_start_up: OnceCell::new(),
             revealed_step: None,
             revision: 0,
         };
@@ -230,6 +238,7 @@ impl Player {
     }
 
     pub(crate) fn pause(&mut self) {
+        self.is_untouched = false;
         self.set_playing(false);
     }
 

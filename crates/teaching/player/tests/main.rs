@@ -1,6 +1,7 @@
 //! The integration tests. They share one binary, so that they are compiled and linked once.
 
 mod continuations;
+mod free_play;
 mod guided;
 mod outcomes;
 mod present;

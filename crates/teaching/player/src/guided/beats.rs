@@ -91,8 +91,9 @@ impl Beat {
         self.members.iter().map(|member| &member.sentence)
     }
 
-    pub(super) fn reading_ms(&self, language: Language) -> f64 {
-        let text = self.sentence.text.render(language);
+    /// The time to read the beat, whose sentence is shown as `text`.
+    pub(super) fn reading_ms(&self, text: Text, language: Language) -> f64 {
+        let text = text.render(language);
         let is_ideograph = |character| matches!(character, '\u{4e00}'..='\u{9fff}');
         let words = text.split(|character| character == ' ' || is_ideograph(character));
         let words = words.filter(|word| word.contains(char::is_alphanumeric)).count();

@@ -139,6 +139,8 @@ pub(super) struct Entry {
     /// The same, or the event that set the timer.
     cause: u64,
     pub(super) loss: Option<Loss>,
+    /// The message that an action has dropped in this event.
+    dropped: Option<MessageId>,
     is_vote: bool,
     pub(super) owner: Owner,
     pub(super) sent: Vec<Flight>,
@@ -262,6 +264,16 @@ impl EventLog {
         })
     }
 
+    /// True if an event is a timeout, and an action has dropped a message that was sent when the
+    /// timer was set.
+    pub(super) fn answers_drop(&self, timeout: &Entry) -> bool {
+        let (Trigger::Timer(..), Some(setter)) = (timeout.trigger, self.get(timeout.cause)) else {
+            return false;
+        };
+        let mut dropped = self.after(setter.number).filter_map(|entry| entry.dropped);
+        dropped.any(|message| setter.sent.iter().any(|flight| flight.id == message))
+    }
+
     /// True if an event receives a message that its node sent to itself in a narrated event.
     pub(super) fn echoes_sentence(&self, number: u64) -> bool {
         let mut events = self.ancestry(number).filter(|it| it.trigger != Trigger::DiskWrite);
@@ -356,6 +368,7 @@ impl EventLog {
             parent,
             cause: event.cause,
             loss: Loss::of(event, world),
+            dropped: event.lost.as_ref().map(|lost| lost.message),
             is_vote: event.rules.iter().any(|fired| fired.rule.stake == Some(Stake::Vote)),
             owner,
             sent: sent.collect(),

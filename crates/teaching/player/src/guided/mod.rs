@@ -154,7 +154,10 @@ impl Guide {
         track.place_cursor(count);
         track.narrative.has_awaited_outcome = false;
         let beat = track.narrative.beats.list[..count].last();
-        self.unread_ms = beat.map_or(0.0, |beat| beat.reading_ms(self.language));
+        self.unread_ms = match beat {
+            Some(beat) => beat.reading_ms(track.narrative.text_of(beat), self.language),
+            None => 0.0,
+        };
         self.leg = None;
     }
 

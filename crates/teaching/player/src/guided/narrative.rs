@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::time::SECOND;
-use quorate_core::{Language, Tick};
+use quorate_core::{Language, PooledString, Text, Tick, text};
 use quorate_scenario::Scenario;
 use quorate_simulator::{
     Detail, Event, InFlightMessage, Record, Run, ScheduledAction, Timeline, Timestamp, World,
@@ -12,7 +12,7 @@ use quorate_simulator::{
 use super::beats::{Beat, Beats, Line};
 use super::log::{EventLog, Prominence, hop};
 use super::rounds::{Spreads, is_spreading};
-use super::sentence::{Kind, opens_prompt, sentences};
+use super::sentence::{Kind, Sentence, opens_prompt, sentences};
 use crate::{ClusterOutcome, OutcomeKind};
 use quorate_lesson::pace::{FLIGHTS_MAX, WORK_MAX};
 
@@ -38,6 +38,13 @@ pub(super) struct Cursor {
     pub(super) shown: Option<usize>,
 }
 
+/// The place to which the user has skipped a new run's start-up.
+#[derive(Clone, Copy)]
+struct Skip {
+    events: u64,
+    clock: Tick,
+}
+
 /// The narration of one run.
 #[derive(Default)]
 pub struct Narrative {
@@ -53,6 +60,8 @@ pub struct Narrative {
     /// The time at which the latest seek ended. The user has not seen what followed the sentences
     /// before it, so those may no longer be true.
     pub(crate) sought_at: Tick,
+    /// Set until the user rewinds into the skipped start-up.
+    skip: Option<Skip>,
     /// True once playback has looked for a change of the outcome after the current sentence.
     pub(super) has_awaited_outcome: bool,
     /// The schedule that the log follows.
@@ -90,6 +99,24 @@ impl Narrative {
         narrative.beats.list
     }
 
+    /// Replaces the sentences before the timeline's position with one that says they were skipped.
+    pub(crate) fn note_skip(&mut self, timeline: &Timeline) {
+        self.skip = Some(Skip { events: timeline.world().events(), clock: timeline.clock() });
+        self.sought_at = timeline.clock();
+    }
+
+    /// A beat's sentence. A small screen shows only the latest, so the action for which the
+    /// start-up was skipped also says that.
+    pub(super) fn text_of(&self, beat: &Beat) -> Text {
+        let Sentence { event, tick, text, .. } = beat.sentence;
+        match self.skip {
+            Some(skip) if tick == skip.clock && event == skip.events + 1 => {
+                text!("Skipped the start-up. {action}", action = PooledString::nested(text))
+            }
+            _ => text,
+        }
+    }
+
     /// Catches up after the timeline has changed in any way. Call it before the other methods.
     pub fn sync(&mut self, timeline: &Timeline) {
         let (world, clock) = (timeline.world(), timeline.clock());
@@ -98,6 +125,7 @@ impl Narrative {
         if clock < self.sought_at {
             self.sought_at = 0;
         }
+        self.skip.take_if(|skip| clock < skip.clock);
         let window = &timeline.window().events;
         let window_start = window.front().map_or(1, |event| event.number);
         let start = self.log.entries.front().map_or(1, |entry| entry.number);
@@ -127,6 +155,7 @@ impl Narrative {
         *self = Self {
             actions: Rc::clone(&self.actions),
             sought_at: self.sought_at,
+            skip: self.skip,
             ..Self::opened_at(self.opened_at)
         };
     }
@@ -296,9 +325,19 @@ impl Narrative {
         let mut lines = Vec::new();
         for (index, beat) in latest.iter().enumerate() {
             let mut line = beat.line(world.events());
+            line.text = self.text_of(beat);
             line.is_past = self.is_past(beat, world);
             self.spreads.complete(&mut line, beat, &latest[index + 1..], world);
             lines.push(line);
+        }
+
+        if let Some(skip) = self.skip {
+            lines.retain(|line| line.event > skip.events);
+            if lines.is_empty() {
+                let line =
+                    Line::new(skip.events, text!("Skipped the start-up. Rewind to watch it"), "");
+                lines.push(Line { is_past: skip.clock < self.sought_at, ..line });
+            }
         }
         lines
     }

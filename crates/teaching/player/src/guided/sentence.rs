@@ -19,6 +19,8 @@ pub(crate) const PROMPT_RULE: &str = "ASKS";
 const DROP_RULE: &str = "RULE_DROPS";
 /// The rules that fire whenever a script's node changes its role.
 const ROLE_RULES: [&str; 2] = ["CHANGES_ROLE", "BECOMES_LEADER"];
+/// A sentence about a partition of more nodes counts them instead of naming them all.
+const NAMED_NODES_MAX: usize = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Kind {
@@ -228,7 +230,9 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         ..Sentence::about(entry, kind, owner, text)
     };
     let mut all = Vec::new();
-    let rules = narrated_rules(event, world);
+    // A retransmission is routine, unless it explains why a message that the user dropped returns.
+    let answers_drop = !event.rules.is_empty() && log.answers_drop(entry);
+    let rules = narrated_rules(event, world, answers_drop);
     // A script's own rule states its command better than the generic sentence does.
     let states_command = is_command(event, world) && event.rejection.is_none() && !rules.is_empty();
     if let (EventKind::Action(action), false) = (&event.kind, states_command) {
@@ -242,7 +246,8 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     for fired in rules {
         let (kind, owner) = classify(fired, event, log.named_owner(&fired.text), inherited);
         let kind = if states_command && all.is_empty() { Kind::Intervention } else { kind };
-        let (id, source, rule) = (fired.rule.id, fired.rule.source, Some(fired.rule));
+        let RuleInfo { id, source, is_minor, .. } = *fired.rule;
+        let rule = if is_minor && answers_drop { None } else { Some(fired.rule) };
         all.push(Sentence { id, source, rule, ..sentence(kind, owner, fired.text) });
     }
     if let EventKind::Received { message, packet, .. } = &event.kind {
@@ -280,12 +285,12 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
 }
 
 /// The rules of an event that may get a sentence.
-fn narrated_rules<'a>(event: &'a Event, world: &World) -> Vec<&'a RuleFired> {
+fn narrated_rules<'a>(event: &'a Event, world: &World, includes_minor: bool) -> Vec<&'a RuleFired> {
     let protocol = world.setup().protocol;
     let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
     let omits_roles = protocol.opening().is_some() && !event.rules.iter().all(is_role);
     let is_narrated = |fired: &&RuleFired| {
-        if fired.rule.is_minor {
+        if fired.rule.is_minor && !includes_minor {
             return protocol.meta().defining_rules.iter().any(|rule| rule.id == fired.rule.id);
         }
         fired.rule.id != DROP_RULE && !(omits_roles && is_role(fired))
@@ -381,6 +386,22 @@ fn action_text(action: &Action, event: &Event, world: &World) -> Option<Text> {
         {
             let [left, right] = [left, right].map(Argument::braced);
             Some(text!("The links between {left} and {right} are cut"))
+        }
+        // The picture shows the sides, and a list of all their names would take seconds to read.
+        Action::Cut { ref left, ref right, one_way: false }
+            if left.len() + right.len() > NAMED_NODES_MAX =>
+        {
+            let (few, many) = if left.len() <= right.len() { (left, right) } else { (right, left) };
+            Some(if 2 * few.len() <= NAMED_NODES_MAX {
+                let nodes = Argument::braced(few);
+                text!("Network partition: {nodes} | {number} other nodes", number = many.len())
+            } else {
+                text!(
+                    "Network partition: {few} nodes | {many} nodes",
+                    few = few.len(),
+                    many = many.len()
+                )
+            })
         }
         // The node narrates the answer to its prompt, or what it does with the choice.
         Action::Choose { .. }

@@ -4,7 +4,7 @@ use quorate_scenario::limits::TIME_MAX;
 use quorate_simulator::{Action, MANUAL_STEP, ScheduledAction};
 
 use super::Session;
-use super::start::initial_scenario;
+use super::start::{automatic_write, initial_scenario};
 use crate::Mode;
 
 /// What decides which later actions survive a new one.
@@ -15,6 +15,8 @@ pub(crate) struct ActionContext {
     pub(crate) requested: Option<Action>,
     /// The actions of the other run of a comparison.
     pub(crate) shared: Vec<ScheduledAction>,
+    /// True to cancel the automatic write of a new run.
+    pub(crate) cancels_write: bool,
 }
 
 impl Session {
@@ -36,6 +38,9 @@ impl Session {
                 Action::AdminCommand { .. } | Action::Request { .. } | Action::RequestVia { .. },
                 Mode::FreePlay | Mode::Figure,
             ) => initial_scenario(scenario.setup).actions,
+            _ if context.cancels_write && self.is_new_run => {
+                Vec::from_iter(automatic_write(&scenario.setup))
+            }
             _ => Vec::new(),
         };
         let keep: &dyn Fn(&ScheduledAction) -> bool = &|later| {

@@ -42,6 +42,8 @@ pub use start::{LEAD_IN_TO_VIOLATION, initial_scenario, initial_setup, skip_idle
 pub struct Session {
     pub(crate) timeline: Timeline,
     pub(crate) opened_scenario: Scenario,
+    /// True if the page has created the opened scenario, rather than a link or a script.
+    pub(crate) is_new_run: bool,
     /// Incremented on every change to the run or its position.
     pub(crate) revision: u64,
     /// The revision at which the run finished loading, or `None` while it is still loading.

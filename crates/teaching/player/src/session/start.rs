@@ -10,7 +10,7 @@ use quorate_simulator::{Action, Record, ScheduledAction, Setup, Timeline, Timest
 
 use super::budget::{self, SeekPurpose};
 use super::{Session, textbook_case};
-use crate::{Host, Narrative};
+use crate::{FIRST_VALUE, Host, Narrative};
 
 /// The maximum number of events in a replay that blocks the page.
 pub(crate) const EVENTS_MAX: u64 = 60_000;
@@ -36,21 +36,25 @@ pub fn initial_setup(protocol: &'static dyn AnyProtocol, seed: u64) -> Setup {
     if protocol.source().is_some() { setup } else { Setup { workload: 0, ..setup } }
 }
 
-/// Returns a new run with the actions of a script's opening. If there are none, and no automatic
-/// workload, it has one request from the first client.
+/// Returns a new run with the actions of a script's opening, or with the automatic write.
 pub fn initial_scenario(setup: Setup) -> Scenario {
-    let mut scenario = Scenario { actions: opening_actions(&setup), ..Scenario::new(setup) };
-    let is_idle = scenario.actions.is_empty() && setup.workload == 0;
-    if is_idle && setup.clients > 0 && setup.protocol.offers_requests() {
-        let operation = Operation::Set { key: Key::X, value: 5 };
-        let action = Action::Request { client: NodeId::client(0), to: None, operation };
-        let has_election = setup.protocol.source().is_none()
-            && setup.protocol.meta().rules.iter().any(|rule| rule.mark == Some(Mark::Election));
-        let tick =
-            if has_election { FIRST_REQUEST_TIME_AFTER_ELECTION } else { FIRST_REQUEST_TIME };
-        scenario.actions.push(ScheduledAction { at: Timestamp::at(tick), action });
+    let mut actions = opening_actions(&setup);
+    actions.extend(automatic_write(&setup));
+    Scenario { actions, ..Scenario::new(setup) }
+}
+
+/// The request that a new run starts with, unless it has an opening or a workload.
+pub(super) fn automatic_write(setup: &Setup) -> Option<ScheduledAction> {
+    let is_idle = setup.workload == 0 && opening_actions(setup).is_empty();
+    if !is_idle || setup.clients == 0 || !setup.protocol.offers_requests() {
+        return None;
     }
-    scenario
+    let operation = Operation::Set { key: Key::X, value: FIRST_VALUE };
+    let action = Action::Request { client: NodeId::client(0), to: None, operation };
+    let has_election = setup.protocol.source().is_none()
+        && setup.protocol.meta().rules.iter().any(|rule| rule.mark == Some(Mark::Election));
+    let tick = if has_election { FIRST_REQUEST_TIME_AFTER_ELECTION } else { FIRST_REQUEST_TIME };
+    Some(ScheduledAction { at: Timestamp::at(tick), action })
 }
 
 impl Session {
@@ -65,6 +69,7 @@ impl Session {
         let mut session = Self {
             timeline: Timeline::new(&scenario.setup, &scenario.actions),
             opened_scenario: scenario,
+            is_new_run: false,
             revision: 1,
             revision_opened: None,
             pending_seek: None,
@@ -103,7 +108,7 @@ impl Session {
     pub fn new_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Self {
         let scenario = textbook_case(initial_scenario(initial_setup(protocol, seed)));
         let start = skip_idle_start(scenario.clone()).end.map_or(0, |end| end.tick);
-        let mut session = Self::open(scenario);
+        let mut session = Self { is_new_run: true, ..Self::open(scenario) };
         session.seek(start);
         session.revision_opened = Some(session.revision);
         session
@@ -212,7 +217,8 @@ mod tests {
     fn a_command_ends_the_opening_but_a_fault_does_not() {
         let mut session = story();
         session.seek(150_000);
-        session.act(Action::HealAll);
+        let visitor = crate::session::ActionContext { cancels_write: true, ..Default::default() };
+        session.act_in(Action::HealAll, &visitor);
         assert_eq!(times(&session.scenario()), [100, 150, 200, 300]);
         session.seek(160_000);
         session.act(session.scenario().actions[0].action.clone());
