@@ -89,7 +89,7 @@ fn menus_and_dialogs_are_accessible() {
         page.open_menu("B");
         page.assert_accessible();
         page.press("\u{e00c}");
-        page.find("button", "Request").click();
+        page.find("button", "Custom request").click();
         page.find("dialog", "Send a request");
         page.assert_accessible();
         page.press("\u{e00c}");

@@ -173,9 +173,10 @@ fn small_touch_targets(page: &Page) -> serde_json::Value {
 #[test]
 fn phone_controls_are_labeled_and_large() {
     let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone().open();
-    for label in ["Crash leader", "Partition", "Request", "More"] {
+    for label in ["Crash leader", "Partition", "More"] {
         assert_eq!(page.find("button", label).text(), label);
     }
+    assert_eq!(page.find_by_prefix("button", "Write x = 5").text(), "Write");
     for tab in ["Settings", "Random tests", "State"] {
         page.tab(tab);
         assert_eq!(small_touch_targets(&page), json!([]), "{tab}");

@@ -53,7 +53,7 @@ fn disk_faults_can_be_injected() {
 #[test]
 fn client_sends_custom_request() {
     let page = open(IDLE_CLUSTER);
-    page.find("button", "Request").click();
+    page.find("button", "Custom request").click();
     page.find("dialog", "Send a request");
     let value = page.find("textbox", "Value");
     value.clear();
@@ -91,7 +91,7 @@ fn idle_client_cannot_retry() {
 #[test]
 fn invalid_request_shows_error() {
     let page = open(IDLE_CLUSTER);
-    page.find("button", "Request").click();
+    page.find("button", "Custom request").click();
     let value = page.find("textbox", "Value");
     value.clear();
     value.press("five");

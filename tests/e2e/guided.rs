@@ -58,7 +58,7 @@ fn a_proposal_has_its_own_color_after_starting_again() {
     let page = PageBuilder::new("#/lab?s=1.basic-paxos.x7~1500.end&speed=1&play=1").open();
     page.find("button", "Start again").click();
     page.wait_for_text("No value has been proposed yet.");
-    page.find("button", "Propose").click();
+    page.find("button", "Custom request").click();
     let submit = page.find("button", "Propose: SET x 5");
     assert!(!page.has("combobox", "Operation"));
     submit.click();

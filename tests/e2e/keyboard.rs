@@ -36,8 +36,8 @@ fn tab_order_covers_page_without_trap() {
         "Raft",
         "Setup",
         "Share",
+        "Custom request",
         "Partition",
-        "Request",
         "More",
         "Cluster view",
         "State",
@@ -144,7 +144,7 @@ fn keyboard_drops_message() {
 #[test]
 fn keyboard_sends_request() {
     let page = open(IDLE_CLUSTER);
-    page.tab_to("Request", false);
+    page.tab_to("Custom request", false);
     page.key(Key::Enter);
     page.find("dialog", "Send a request");
     page.tab_to("Send: SET x 5", false);
@@ -196,7 +196,7 @@ fn escape_closes_menus_and_restores_focus() {
         ("Setup", "dialog", "Setup"),
         ("Share", "dialog", "Share"),
         ("More", "menu", "Cluster"),
-        ("Request", "dialog", "Send a request"),
+        ("Custom request", "dialog", "Send a request"),
     ] {
         page.tab_to(opener, false);
         page.key(Key::Enter);

@@ -223,7 +223,7 @@ fn generator_screenshot_panels() {
         page.open_menu("D");
         page.screenshot(&format!("menu-{size}"));
         page.press("\u{e00c}");
-        page.find("button", "Request").click();
+        page.find("button", "Custom request").click();
         page.find("dialog", "Send a request");
         page.screenshot(&format!("request-{size}"));
         page.press("\u{e00c}");

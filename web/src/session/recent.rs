@@ -16,6 +16,8 @@ thread_local! {
     static RUNS: RefCell<Vec<RecentRun>> = const { RefCell::new(Vec::new()) };
     /// The ID of the run that is being restarted, and the source of its replacement.
     static RESTART: Cell<Option<(u32, Source)>> = const { Cell::new(None) };
+    /// The source of a run that the page has created, and is about to open.
+    static NEW_RUN: Cell<Option<Source>> = const { Cell::new(None) };
 }
 
 /// A run that the user can return to.
@@ -75,6 +77,16 @@ pub(crate) fn remember(source: Source, session: &SessionHandle) {
 /// Records that `source` is about to replace the current run, so that the user can undo this.
 pub(crate) fn begin_restart(source: Option<Source>) {
     RESTART.set(browser::history_run().zip(source));
+}
+
+/// Records that `source` is a new run with chosen settings. Its URL looks like a shared link.
+pub(crate) fn announce_new_run(source: Option<Source>) {
+    NEW_RUN.set(source);
+}
+
+/// True if `source` has just been announced as a new run.
+pub(crate) fn take_new_run(source: &Source) -> bool {
+    NEW_RUN.take().as_ref() == Some(source)
 }
 
 /// Discards the run of the current history entry.

@@ -13,9 +13,10 @@ use quorate_simulator::Action;
 use yew::{Callback, MouseEvent, hook, use_context};
 
 use crate::jobs::JobHandle;
-use crate::navigation::{resume_run, start_run};
+use crate::navigation::{assignment_item, resume_run, route_to, start_run};
 use crate::platform::browser;
 use crate::session::{SessionHandle, recent};
+use crate::simulator::actions::offers_requests;
 use crate::simulator::rendering::ClusterRenderer;
 use crate::state::{AppAction, AppContext, DisplayMode, Route, Selection};
 
@@ -168,8 +169,19 @@ impl SimulatorContext {
         }
     }
 
-    /// Like [`start_run`], but playback continues if it was running.
+    /// The request that a single click or key sends, if the run takes one.
+    pub(crate) fn next_write(&self) -> Option<Action> {
+        let takes_requests = self.session.read(|session| offers_requests(session, None));
+        if self.mode() != Mode::FreePlay || !takes_requests {
+            return None;
+        }
+        self.player(Player::next_write)
+    }
+
+    /// Like [`start_run`], but for a run that the page has created. Playback continues if it was
+    /// running.
     pub(crate) fn restart_run(&self, scenario: &Scenario) {
+        recent::announce_new_run(route_to(scenario).source());
         start_run(scenario, &self.app.dispatcher());
         self.app.dispatch(AppAction::PlayWhenOpened(self.is_playing()));
     }
@@ -217,6 +229,11 @@ impl SimulatorContext {
             None => self.send(Command::Redo),
         }
         can_redo
+    }
+
+    /// False in an embed and in an assignment's item, which omit the header's controls for the run.
+    pub(crate) fn has_header(&self) -> bool {
+        !self.app.presentation.is_embedded() && assignment_item().is_none()
     }
 
     /// Returns true in presentation mode.

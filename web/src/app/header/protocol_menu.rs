@@ -15,6 +15,7 @@ use super::stepper::{node_stepper, with_nodes};
 use crate::navigation::{navigate, route_to, route_to_replay};
 use crate::platform::browser;
 use crate::platform::needs::Needs;
+use crate::session::recent;
 use crate::simulator::comparison;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, GalleryPage, Notice, Route, Source};
@@ -148,7 +149,11 @@ fn new_run(sim: &SimulatorContext, protocol: &'static dyn AnyProtocol) -> Route 
         && protocol.opening().is_none();
     let setup = initial_setup(protocol, browser::random_seed());
     match with_nodes(&setup, current.nodes) {
-        Ok(scenario) if keeps_size => route_to_replay(&textbook_case(scenario)),
+        Ok(scenario) if keeps_size => {
+            let route = route_to_replay(&textbook_case(scenario));
+            recent::announce_new_run(route.source());
+            route
+        }
         _ => Route::Simulator(Source::NewRun(Some(protocol.meta().id.to_owned()))),
     }
 }

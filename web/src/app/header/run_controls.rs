@@ -2,16 +2,15 @@
 
 use quorate_core::{Bug, tr};
 use quorate_player::{Mode, Player};
-use yew::{ContextProvider, Html, component, html};
+use yew::{Html, component, html};
 
 use super::protocol_menu::{ProtocolMenu, protocol_name};
 use super::stepper::node_stepper;
-use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{example_name, week_link};
 use crate::simulator::panels::SETUP_BUTTON_ID;
 use crate::state::{AppAction, Panel, SetupTab};
-use crate::widgets::{HEADER_TITLE, Icon, Portal, icon, loading_notice};
+use crate::widgets::{HEADER_TITLE, Icon, Portal, icon};
 
 /// Shows the controls that choose and configure a run. A lesson shows its title instead, and offers
 /// Setup only with its details.
@@ -19,7 +18,6 @@ use crate::widgets::{HEADER_TITLE, Icon, Portal, icon, loading_notice};
 pub(crate) fn RunControls() -> Html {
     let sim = use_simulator();
     let is_lesson = sim.mode() == Mode::Lesson;
-    let active_side = sim.sides().find(|sim| sim.is_active()).unwrap_or(&sim).clone();
     let name = example_name(&sim).filter(|_| sim.mode() != Mode::Exercise);
     // The URL of a quiz that has answers is a link, without the name.
     let name = name.or_else(|| sim.player(Player::lesson)?.content().name.clone());
@@ -32,7 +30,7 @@ pub(crate) fn RunControls() -> Html {
                 { week }
                 <ProtocolMenu />
                 { node_stepper(&sim) }
-                if !sim.app.run.is_editing && (!is_lesson || sim.app.sheet_open) {
+                if !sim.app.run.is_editing && (!is_lesson || sim.app.sheet_open) && sim.has_header() {
                     <button type="button" class="button is-quiet" id={SETUP_BUTTON_ID} {onclick}
                         aria-haspopup="dialog" aria-label={setup}>
                         { icon(Icon::Sliders) }<span class="is-wide-only">{ setup }</span>
@@ -43,12 +41,6 @@ pub(crate) fn RunControls() -> Html {
                 }
                 { title(&sim) }
             </Portal>
-            if sim.app.setup.is_some() {
-                <ContextProvider<SimulatorContext> context={active_side}>
-                    <Deferred part={DeferredComponent::Setup}
-                        fallback={loading_notice(sim.language())} />
-                </ContextProvider<SimulatorContext>>
-            }
         </>
     }
 }

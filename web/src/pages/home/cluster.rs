@@ -1,11 +1,10 @@
 //! The state of the cluster on the home page, and the actions that its three buttons trigger.
 
-use quorate_core::{Key, NodeId, Operation, Status};
-use quorate_player::{Command, Session};
+use quorate_core::{NodeId, Status};
+use quorate_player::{Command, Player, Session};
 use quorate_simulator::{Action, Group, World};
 
 use crate::session::SessionHandle;
-use crate::simulator::actions::next_value;
 
 /// One of the demo's buttons.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -19,10 +18,11 @@ impl Button {
     /// Applies the button's actions, and resumes playback to show their effect. They are chosen
     /// now, because the run may have advanced since the last render.
     pub(super) fn press(self, session: &SessionHandle) {
+        let write = session.player(Player::next_write);
         let actions = session.read(|session| match self {
             Self::Crash => Cluster::from_session(session).crash_or_restart(),
             Self::Partition => vec![Cluster::from_session(session).partition_or_heal()],
-            Self::Write => vec![Cluster::write(session)],
+            Self::Write => Vec::from_iter(write),
         });
         session.send(Command::Act(actions));
         session.send(Command::Play);
@@ -90,11 +90,5 @@ impl<'a> Cluster<'a> {
         let (left, right): (Vec<_>, Vec<_>) =
             ids.partition(|id| [first, second].contains(&id.index()));
         Action::Cut { left: Group::new(left), right: Group::new(right), one_way: false }
-    }
-
-    /// Returns a client request that writes the next value, cycling from 1 to 9.
-    fn write(session: &Session) -> Action {
-        let operation = Operation::Set { key: Key::X, value: next_value(session) };
-        Action::Request { client: NodeId::client(0), to: None, operation }
     }
 }

@@ -12,7 +12,7 @@ mod url_sync;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use quorate_player::{Change, Command, Mode, Session};
+use quorate_player::{Change, Command, Mode, Player, Session};
 use yew::platform::spawn_local;
 use yew::{
     Classes, ContextProvider, Html, Properties, classes, component, html, use_effect_with,
@@ -62,7 +62,9 @@ pub(crate) fn SimulatorPage() -> Html {
             let mut opened = open_or_resume(&source, &state).await;
             if !is_outdated.get() {
                 // Bug demos and an assignment's runs are opened as links, but are not the user's.
-                if bug_demo::origin().is_none() && assignment_item().is_none() {
+                // Only the author of an embed could act on a warning, and sees it in the full app.
+                let is_own = bug_demo::origin().is_none() && assignment_item().is_none();
+                if is_own && !state.presentation.is_embedded() {
                     opened.warn_about_inputs(&source);
                 }
                 let OpenedSession { session, notice } = opened;
@@ -96,6 +98,9 @@ async fn open_or_resume(source: &Source, app: &AppContext) -> OpenedSession {
         return previewed;
     }
     let opened = open(source).await;
+    if recent::take_new_run(source) {
+        opened.session.drive(Player::mark_as_new_run);
+    }
     // The handle shows the latest state, including any request to play that came in the meantime.
     opened.start(app);
     opened
@@ -198,6 +203,12 @@ fn SimulatorLayout() -> Html {
             }
             if has_lesson && !sim.app.run.is_editing {
                 <LessonStrip />
+            }
+            if sim.app.setup.is_some() {
+                <ContextProvider<SimulatorContext> context={active_side.clone()}>
+                    <Deferred part={DeferredComponent::Setup}
+                        fallback={loading_notice(sim.language())} />
+                </ContextProvider<SimulatorContext>>
             }
             if !is_embedded && !is_course {
                 <ContextProvider<SimulatorContext> context={active_side}>

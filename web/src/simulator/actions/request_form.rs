@@ -2,7 +2,7 @@
 
 use quorate_core::{Key, Meta, NodeId, Operation, Phrase, Recipients, phrase, tr};
 use quorate_lesson::{ActionKind, Limits};
-use quorate_player::{Mode, Session};
+use quorate_player::{FIRST_VALUE, Mode, Session};
 use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::Action;
 use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
@@ -144,39 +144,20 @@ const fn request(client: NodeId, to: Option<NodeId>, operation: Operation) -> Ac
     }
 }
 
-const FIRST_VALUE: i64 = 5;
-
-/// A digit that differs from the latest write, so that the user can tell the two apart.
-pub(crate) fn next_value(session: &Session) -> i64 {
-    let mut actions = session.timeline().branch().actions().iter().rev();
-    let latest = actions.find_map(|scheduled| match scheduled.action {
-        Action::Request { operation: Operation::Set { value, .. }, .. }
-        | Action::RequestVia { operation: Operation::Set { value, .. }, .. } => Some(value),
-        _ => None,
-    });
-    latest.map_or(FIRST_VALUE, |value| value.rem_euclid(9) + 1)
-}
-
-/// The request that the form sends by default, if the run takes requests.
-pub(crate) fn next_write(session: &Session) -> Option<Action> {
-    if !offers_requests(session, None) || session.world().clients().is_empty() {
-        return None;
-    }
-    let operation = Operation::Set { key: Key::X, value: next_value(session) };
-    Some(request(NodeId::client(0), preselected_node(session, Mode::FreePlay), operation))
-}
-
 /// Lets the user compose and send a client request.
 #[component]
 pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
     let sim = use_simulator();
     let mode = sim.mode();
+    // A lesson's or an exercise's text may rely on the first client.
+    let idle_client =
+        if mode == Mode::FreePlay { sim.session.read(Session::idlest_client) } else { None };
     let draft = use_state_eq(|| Draft {
-        client: props.client.unwrap_or(NodeId::client(0)),
+        client: props.client.or(idle_client).unwrap_or(NodeId::client(0)),
         to: props.to.or(sim.session.read(|session| preselected_node(session, mode))),
         kind: OperationKind::Set,
         key: "x".to_owned(),
-        value: if sim.is_free_play() { sim.session.read(next_value) } else { FIRST_VALUE }
+        value: if sim.is_free_play() { sim.session.read(Session::next_value) } else { FIRST_VALUE }
             .to_string(),
         expected: "5".to_owned(),
     });
@@ -279,7 +260,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_default_write_avoids_a_crashed_node_unless_the_client_looks_for_a_leader() {
+    fn the_form_avoids_a_crashed_node_unless_the_client_looks_for_a_leader() {
         for (script, to) in [
             ("totem w0~10 crash A~20 end", Some(NodeId::new(1))), // tidy: test inputs
             ("totem w0~20 end", None),                            // tidy: test inputs
@@ -287,8 +268,7 @@ mod tests {
         ] {
             let decoded = quorate_scenario::decode(script, quorate_catalog::PROTOCOLS);
             let session = Session::open(decoded.expect(script).scenario);
-            let operation = Operation::Set { key: Key::X, value: FIRST_VALUE };
-            assert_eq!(next_write(&session), Some(request(NodeId::client(0), to, operation)));
+            assert_eq!(preselected_node(&session, Mode::FreePlay), to);
         }
     }
 

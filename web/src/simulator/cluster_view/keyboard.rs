@@ -14,7 +14,6 @@ use super::pointer::ClusterViewInput;
 use super::swap::menu_anchor;
 use crate::platform::browser::{self, has_pointer_focus, is_typing};
 use crate::shortcuts::{self, Shortcut, SimulatorKey, ViewKey};
-use crate::simulator::actions::next_write;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
 
@@ -134,15 +133,16 @@ pub(crate) fn handle_shortcut(
         SimulatorKey::Faster => sim.set_pace(sim.player(Player::pace).faster()),
         SimulatorKey::Slower => sim.set_pace(sim.player(Player::pace).slower()),
         SimulatorKey::Write => {
-            let Some(write) = sim.session.read(next_write).filter(|_| sim.is_free_play()) else {
+            if sim.next_write().is_none() {
                 return false;
-            };
+            }
             // A key that is held down would queue dozens of writes.
             if !event.repeat() {
-                sim.session.act(write);
+                sim.send(Command::Write);
             }
         }
         SimulatorKey::CutTool if sim.allows(ActionKind::Cut) => {
+            sim.send(Command::SkipStartUp);
             sim.app.dispatch(AppAction::SetTool(Tool::Cut));
         }
         SimulatorKey::CutTool => return false,

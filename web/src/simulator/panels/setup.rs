@@ -34,6 +34,8 @@ pub(crate) fn SetupDialog() -> Html {
     let tabs: Vec<_> = TABS
         .into_iter()
         .filter(|(tab, ..)| *tab != SetupTab::InitialState || initial_state::is_editable(&sim))
+        // The other tabs start a new run, which would leave an embedded or assigned exercise.
+        .filter(|(tab, ..)| *tab == SetupTab::Settings || sim.has_header())
         .map(|(tab, id, label)| TabItem {
             id,
             label: sim.tr(label).into(),

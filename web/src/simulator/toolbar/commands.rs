@@ -51,7 +51,7 @@ fn measure(row: &Element) -> Fit {
             buttons.push(width);
         } else if is(".is-undo") {
             undo = width;
-        } else if is("button") {
+        } else if is("button, .split-button") {
             available -= width + GAP;
         }
     }

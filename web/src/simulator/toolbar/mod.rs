@@ -1,28 +1,30 @@
 //! The toolbar above the cluster view.
 
 mod commands;
+mod write;
 
-use quorate_core::{NodeId, Status, phrase, text, tr};
+use quorate_core::{NodeId, Ratio, Status, phrase, text, tr};
 use quorate_lesson::ActionKind;
-use quorate_player::{Mode, Player, Session};
+use quorate_player::{Command, Mode, Player, Session};
 use quorate_scenario::Scenario;
-use quorate_simulator::{Action, Group, Setup};
+use quorate_simulator::{Action, Group, NetworkChange, Setup};
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html, use_effect_with};
 
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
-use crate::shortcuts::{GeneralKey, Shortcut, SimulatorKey};
+use crate::shortcuts::{GeneralKey, Shortcut};
 use crate::simulator::actions::{crash_leader, crash_leader_label, offers_requests};
 use crate::simulator::cluster_view::{
     DEFAULT_MENU_POSITION, has_command_toolbar, has_declared_commands, main_view_position,
     partition, view_element_id,
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::panels::CheckBadge;
-use crate::state::{AppAction, MenuTarget, Notice, Panel, Route, Side, Tool};
+use crate::simulator::panels::{CheckBadge, SETUP_BUTTON_ID};
+use crate::state::{AppAction, MenuTarget, Notice, Panel, Route, SetupTab, Side, Tool};
 use crate::widgets::{Announce, Icon, icon};
 pub(crate) use commands::CommandBar;
+use write::write_button;
 
 /// The gap between a button and its menu, in pixels.
 const MENU_GAP: i32 = 8;
@@ -41,6 +43,7 @@ pub(crate) fn Toolbar() -> Html {
         && !sim.app.run.is_editing;
     let shows_faults = !has_command_toolbar(&sim);
     let has_cuts = sim.session.read(|session| session.world().has_cuts());
+    let write = sim.next_write();
     html! {
         <div class="stage-tools wrap-row" role="group" aria-label={tr!(sim, "Tools")}>
             if is_header && sim.second.is_none() {
@@ -50,18 +53,24 @@ pub(crate) fn Toolbar() -> Html {
                 if has_declared_commands(&sim) {
                     <Deferred part={DeferredComponent::CommandBar} />
                 }
+                if let Some(write) = &write {
+                    { write_button(&sim, write) }
+                }
                 if shows_faults {
                     <CrashLeaderButton />
                 }
                 if sim.allows(ActionKind::Cut) && (shows_faults || is_partitioning || has_cuts) {
                     { partition_button(&sim) }
                 }
-                if has_request_button(&sim) {
+                if write.is_none() && has_request_button(&sim) {
                     { menu_button(&sim, MenuTarget::Request(None)) }
                 }
                 if sim.can_start_again() {
                     { race_button(&sim) }
                     { start_again_button(&sim) }
+                }
+                if needs_setup_button(&sim) {
+                    { setup_button(&sim) }
                 }
                 { menu_button(&sim, MenuTarget::Cluster) }
                 if sim.is_free_play() && sim.can_undo() && !is_header {
@@ -103,6 +112,30 @@ fn has_request_button(sim: &SimulatorContext) -> bool {
         || sim.player(Player::requested_action).is_some_and(is_request)
 }
 
+/// True if an exercise allows a setting, and the page has no other way to Setup.
+fn needs_setup_button(sim: &SimulatorContext) -> bool {
+    let changes = [
+        NetworkChange::Delay(0, 0),
+        NetworkChange::Loss(Ratio::default()),
+        NetworkChange::Duplication(Ratio::default()),
+    ];
+    let allows_setting = || {
+        sim.allows(ActionKind::Set)
+            || changes.into_iter().any(|change| sim.allows_action(&Action::SetNetwork(change)))
+    };
+    sim.mode() == Mode::Exercise && !sim.has_header() && allows_setting()
+}
+
+fn setup_button(sim: &SimulatorContext) -> Html {
+    let onclick = sim.dispatch_on_click(AppAction::SetSetup(Some(SetupTab::Settings)));
+    html! {
+        <button type="button" class="button tool" id={SETUP_BUTTON_ID} aria-haspopup="dialog"
+            {onclick}>
+            { icon(Icon::Sliders) }<span>{ tr!(sim, "Setup" as dialog) }</span>
+        </button>
+    }
+}
+
 /// Renders Partition, or Heal while links are cut. They are one element, so the focus stays on it.
 fn partition_button(sim: &SimulatorContext) -> Html {
     let is_drawing = sim.app.run.tool == Tool::Cut;
@@ -112,7 +145,10 @@ fn partition_button(sim: &SimulatorContext) -> Html {
     } else {
         let help = phrase!("Draw a line between nodes to split the network in two.");
         let toggle = AppAction::SetTool(if is_drawing { Tool::Select } else { Tool::Cut });
+        let session = sim.session.clone();
         let onclick = sim.dispatch_on_click(toggle).reform(move |event: MouseEvent| {
+            // Skip before the line is drawn, so that the user can see which side gets the leader.
+            session.send(Command::SkipStartUp);
             // A click from the keyboard has no count. Its user continues with the arrow keys.
             if event.detail() == 0 && !is_drawing {
                 browser::focus(&view_element_id(Side::First));
@@ -190,7 +226,8 @@ fn CrashLeaderButton() -> Html {
     let sim = use_simulator();
     let label = crash_leader_label(sim.session.read(Session::meta))
         .filter(|_| sim.allows(ActionKind::Crash) && sim.session.other_session().is_none());
-    let has_leader = label.is_some() && sim.session.read(crash_leader).is_some();
+    let has_leader = label.is_some()
+        && (sim.session.read(crash_leader).is_some() || sim.player(Player::can_skip_start_up));
     let reason = phrase!("No running node has this role right now.");
     let notice = Some(Notice::Text(reason.text()));
     let dispatcher = sim.app.dispatcher();
@@ -218,9 +255,12 @@ fn CrashLeaderButton() -> Html {
     }
     let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
     // During playback, the leader can change between the last render and the click.
-    let onclick = move |_| match session.read(crash_leader) {
-        Some(item) => session.act(item.action),
-        None => dispatcher.dispatch(AppAction::SetNotice(notice.clone())),
+    let onclick = move |_| {
+        session.send(Command::SkipStartUp);
+        match session.read(crash_leader) {
+            Some(item) => session.act(item.action),
+            None => dispatcher.dispatch(AppAction::SetNotice(notice.clone())),
+        }
     };
     html! {
         <button type="button" class="button tool" aria-disabled={(!has_leader).to_string()}
@@ -244,19 +284,27 @@ fn menu_position(event: &MouseEvent) -> [i32; 2] {
     })
 }
 
+/// Returns the click handler of a button that opens or closes a dropdown menu.
+fn toggle_menu(sim: &SimulatorContext, target: MenuTarget) -> Callback<MouseEvent> {
+    let is_open = sim.app.run.menu.is_some_and(|(open, _)| open == target);
+    let sim = sim.clone();
+    Callback::from(move |event: MouseEvent| {
+        // In a comparison, the menu opens in the first view.
+        sim.app.dispatch(AppAction::SetSide(Side::First));
+        if is_open {
+            return sim.app.dispatch(AppAction::CloseMenu);
+        }
+        // The other menus lead to a crash or a request, but More also has settings.
+        if target != MenuTarget::Cluster {
+            sim.send(Command::SkipStartUp);
+        }
+        sim.app.dispatch(AppAction::OpenMenu(target, menu_position(&event)));
+    })
+}
+
 /// Renders a button that opens or closes a dropdown menu.
 fn menu_button(sim: &SimulatorContext, target: MenuTarget) -> Html {
     let is_open = sim.app.run.menu.is_some_and(|(open, _)| open == target);
-    let dispatcher = sim.app.dispatcher();
-    let onclick = move |event: MouseEvent| {
-        // In a comparison, the menu opens in the first view.
-        dispatcher.dispatch(AppAction::SetSide(Side::First));
-        dispatcher.dispatch(if is_open {
-            AppAction::CloseMenu
-        } else {
-            AppAction::OpenMenu(target, menu_position(&event))
-        });
-    };
     let (id, popup, symbol, label) = if target == MenuTarget::Cluster {
         (Some(MORE_BUTTON_ID), "menu", Icon::ChevronDown, phrase!("More"))
     } else if target == MenuTarget::Crash {
@@ -266,12 +314,9 @@ fn menu_button(sim: &SimulatorContext, target: MenuTarget) -> Html {
     } else {
         (None, "dialog", Icon::Request, phrase!("Request"))
     };
-    let has_key = matches!(target, MenuTarget::Request(_)) && sim.is_free_play();
-    let title =
-        has_key.then(|| SimulatorKey::Write.tooltip(phrase!("Send a write"), sim.language()));
     html! {
-        <button type="button" class="button tool" {id} {title} aria-haspopup={popup}
-            aria-expanded={is_open.to_string()} {onclick}>
+        <button type="button" class="button tool" {id} aria-haspopup={popup}
+            aria-expanded={is_open.to_string()} onclick={toggle_menu(sim, target)}>
             { icon(symbol) }<span>{ sim.tr(label) }</span>
         </button>
     }
@@ -297,6 +342,7 @@ fn PartitionTools() -> Html {
         Callback::from(move |_: MouseEvent| {
             let node_count = session.read(|session| session.world().processes().len());
             if let Some(cut) = partition(&selected_nodes, node_count) {
+                session.send(Command::SkipStartUp);
                 session.act(cut);
             }
             finish.emit(());
