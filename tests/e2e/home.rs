@@ -22,7 +22,7 @@ fn wait_for_caption(page: &Page, text: &str) {
 fn a_card_opens_its_family_or_answer_in_view() {
     let page = PageBuilder::new("").phone().reduced_motion().open();
     for (card, target) in [
-        (".family[href$='direct-mail']", ".path .section-tabs a:last-child"),
+        (".family[href$='rumor']", ".path .section-tabs a:last-child"),
         ("a[href$='=zab-vs-raft']", "details[open] > #section-zab-vs-raft + *"),
     ] {
         page.evaluate("location.hash = '#/'");

@@ -28,6 +28,8 @@ pub struct Family {
     pub sketch: Sketch,
     /// The first step of the family's guided lab, as `LAB/STEP`.
     pub lab: Option<&'static str>,
+    /// The ID of the family's section in the FAQ.
+    pub anchor: &'static str,
     /// The protocol IDs.
     pub protocols: &'static [&'static str],
 }

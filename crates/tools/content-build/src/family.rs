@@ -32,6 +32,7 @@ struct Family {
     summary: Text,
     sketch: Spanned<String>,
     lab: Option<String>,
+    anchor: Option<String>,
     protocols: Vec<String>,
 }
 
@@ -41,11 +42,13 @@ pub(crate) fn families(content: &Content) -> Result<[String; 2]> {
     let Families { groups, levels } = source.parse()?;
     let family = |family: &Family| {
         Ok(format!(
-            "Family {{ title: {}, summary: {}, sketch: {}, lab: {:?}, protocols: &{:?} }}",
+            "Family {{ title: {}, summary: {}, sketch: {}, lab: {:?}, anchor: {:?}, \
+             protocols: &{:?} }}",
             family.title.phrase(),
             family.summary.phrase(),
             sketch::find(content, &source, &family.sketch)?,
             family.lab,
+            family.anchor.as_ref().or(family.protocols.first()).map_or("", String::as_str),
             family.protocols,
         ))
     };

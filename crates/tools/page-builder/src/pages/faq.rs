@@ -9,7 +9,7 @@ use super::Page;
 pub(super) fn page(language: Language) -> Page {
     let families = faq::by_family().map(|(family, entries)| {
         let html = faq::list(entries, language);
-        context! { id => family.protocols[0], title => family.title.as_str(language), html }
+        context! { id => family.anchor, title => family.title.as_str(language), html }
     });
     Page {
         template: "faq.html",

@@ -19,14 +19,14 @@ use crate::state::GalleryPage;
 /// Marks an answer that is open only while the page is printed, and so needs no run.
 const PRINTING: &str = "data-printing";
 
-/// The URL fragment of an entry, or of the family whose first protocol has this ID.
+/// The URL fragment of an entry, or of the family with this anchor.
 fn faq_link(id: &str) -> String {
     GalleryPage::Faq.route_with("section", id).fragment()
 }
 
 pub(super) fn faq_page(language: Language) -> Html {
     let sections = faq::by_family().map(|(family, entries)| PageSection {
-        id: family.protocols[0],
+        id: family.anchor,
         title: family.title.as_str(language),
         is_nested: false,
         content: html! {
