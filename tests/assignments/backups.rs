@@ -1,166 +1,103 @@
 //! Tests of merging the work from two computers.
 
-use std::collections::BTreeSet;
-
-use quorate_assignment::backup::{Choices, Difference, Documents, Merged, Side, keys, merge};
-use quorate_assignment::{
-    Answer, Assignment, Decision, Decisions, Progress, Response, StudentCopy,
+use quorate_assignment::backup::{
+    Change, Choices, Documents, Merged, Side, keys, merge, progress_file, record_versions,
 };
-use quorate_test_tiers::seeds;
+use quorate_assignment::{
+    Answer, Decision, Decisions, Gradebook, InputRole, Progress, Response, StudentCopy,
+};
 use quorate_tests::repository;
 
-use super::classes::Dice;
-use super::common::{grade, grades, publish};
+use super::common::{grade, grade_inputs, grades, publish, publish_file, salt, text_input};
 use super::review::{link, quiz};
 
 const WORK: &str = "quorate-work-v1:a";
 const DECISIONS: &str = "quorate-decisions-v1:a";
-const STEP: &str = "quorate-lab-v1:test/1";
-const PASSED: &str = "quorate-lab-passed-v1:test/1";
+pub(super) const STEP: &str = "quorate-lab-v1:test/1";
+pub(super) const PASSED: &str = "quorate-lab-passed-v1:test/1";
 
 /// Returns an assignment with a lab as item 1, and a free-text question for each character.
-fn version(questions: &str) -> StudentCopy {
+pub(super) fn version(questions: &str) -> StudentCopy {
     let item = |id| format!("[[item]]\nid = '{id}'\ntype = 'text'\nquestion = '{id}?'\n");
     let items: String = questions.chars().map(item).collect();
     publish(&format!("[[item]]\nlab = 'test/1'\n{items}")).student_copy().clone()
 }
 
-fn work(store: &Documents) -> Progress {
+pub(super) fn work(store: &Documents) -> Progress {
     Progress::read(&store[WORK]).expect("the work should be readable")
 }
 
-fn edit_work(store: &mut Documents, change: impl FnOnce(&mut Progress)) {
+pub(super) fn edit_work(store: &mut Documents, change: impl FnOnce(&mut Progress)) {
     let mut progress = work(store);
     change(&mut progress);
     store.insert(WORK.into(), progress.write());
 }
 
-fn answer(store: &mut Documents, item: &str, text: &str) {
+pub(super) fn answer(store: &mut Documents, item: &str, text: &str) {
     let response = Response::Text(text.into());
     edit_work(store, |work| work.submission.answer_mut(item).set_response(0, response));
 }
 
-fn new_store(copy: &StudentCopy) -> Documents {
+pub(super) fn new_store(copy: &StudentCopy) -> Documents {
     Documents::from([(WORK.into(), Progress::new(copy.clone()).write())])
 }
 
-fn decisions(store: &Documents) -> Decisions {
+pub(super) fn decisions(store: &Documents) -> Decisions {
     let json = store.get(DECISIONS).map_or("[]", String::as_str);
     Decisions::from_iter(serde_json::from_str::<Vec<(String, String)>>(json).expect(json))
 }
 
-fn decide(store: &mut Documents, changes: Decisions) {
+/// The decisions without their histories.
+pub(super) fn scores(store: &Documents) -> Decisions {
+    decisions(store).into_iter().filter(|(key, _)| key.starts_with("score ")).collect()
+}
+
+pub(super) fn decide(store: &mut Documents, changes: Decisions) {
     let pairs = Vec::from_iter(decisions(store).into_iter().chain(changes));
     let pairs = Vec::from_iter(Decisions::from_iter(pairs));
     store.insert(DECISIONS.into(), serde_json::json!(pairs).to_string());
 }
 
 /// Answers each question with `choose`, and applies the result.
-fn import(store: &mut Documents, file: &Documents, mut choose: impl FnMut() -> Side) -> Merged {
+pub(super) fn import(
+    store: &mut Documents,
+    file: &Documents,
+    mut choose: impl FnMut() -> Side,
+) -> Merged {
     let mut choices = Choices::new();
-    let mut merged = merge(store, file, &choices);
+    let mut merged = merge(store, file, &choices, salt());
     while let Some(open) = merged.conflicts.iter().find(|open| !choices.contains_key(&open.id)) {
         choices.insert(open.id, choose());
-        merged = merge(store, file, &choices);
+        merged = merge(store, file, &choices, salt());
     }
-    for (key, text) in merged.changes.clone() {
+    apply(store, &merged.changes);
+    merged
+}
+
+pub(super) fn apply(store: &mut Documents, changes: &[Change]) {
+    for (key, text) in changes.iter().cloned() {
         match text {
             Some(text) => store.insert(key, text),
             None => store.remove(&key),
         };
     }
-    merged
 }
 
-fn suggestions(store: &Documents, file: &Documents) -> Vec<Side> {
-    merge(store, file, &Choices::new()).conflicts.iter().map(|conflict| conflict.side).collect()
+/// Returns a backup, as *Export progress* writes it.
+pub(super) fn export(store: &mut Documents) -> Documents {
+    let changes = record_versions(store, salt());
+    apply(store, &changes);
+    let mut file = store.clone();
+    file.remove(keys::DRAFT_INDEX);
+    file
 }
 
-fn no_question() -> Side {
+fn text_of(store: &Documents, item: &str) -> Response {
+    work(store).submission.answers[item].response(0).clone()
+}
+
+pub(super) fn no_question() -> Side {
     panic!("the import should ask nothing")
-}
-
-/// Finds the texts that [`random_edit`] wrote, which are between angle brackets.
-fn marks(text: &str) -> BTreeSet<String> {
-    text.split('<').filter_map(|rest| Some(rest.split_once('>')?.0.to_owned())).collect()
-}
-
-fn written(store: &Documents) -> BTreeSet<String> {
-    marks(&format!("{store:?} {:?}", work(store).submission))
-}
-
-/// Returns the texts that the user saw and chose to drop. Code and definitions never are.
-fn rejected(merged: &Merged) -> BTreeSet<String> {
-    let texts = merged.conflicts.iter().map(|conflict| match &conflict.difference {
-        Difference::Answer(_, _, pair) => format!("{:?}", conflict.side.first(pair.each_ref())[1]),
-        Difference::Student(pair) => format!("{:?}", conflict.side.first(pair.each_ref())[1]),
-        _ => String::new(),
-    });
-    marks(&texts.collect::<String>())
-}
-
-/// Makes one change, and returns the scores that the teacher rejected by resolving a conflict.
-fn random_edit(
-    store: &mut Documents,
-    text: String,
-    versions: &[StudentCopy],
-    dice: &mut Dice,
-) -> BTreeSet<String> {
-    match dice.below(12) {
-        0..=2 => {
-            let item = dice.pick(&["a", "b", "c"]);
-            if work(store).copy.position(item).is_some() {
-                answer(store, item, &text);
-            }
-        }
-        3 | 4 => _ = store.insert(dice.pick(&[STEP, PASSED, "quorate-lab-v1:test/2"]).into(), text),
-        5 => {
-            store.entry(keys::DRAFT_INDEX.into()).or_insert_with(|| "1".into());
-            store.insert(format!("{}1", keys::DRAFT), text);
-        }
-        6 => edit_work(store, |work| work.update(versions[dice.below(versions.len())].clone())),
-        7 => edit_work(store, |work| {
-            work.submission.student_id = dice.pick(&["s1", "S1", "s2"]).into();
-        }),
-        8 => {
-            let id = dice.pick(&["x", "y"]).into();
-            let definition = Assignment { id, title: text, ..Assignment::default() };
-            store.insert(dice.pick(&[keys::COMPOSED, keys::GRADED]).into(), definition.to_file());
-        }
-        _ => {
-            let key = dice.pick(&["score 1 student s1", "score 1 student s2"]);
-            let old = decisions(store).remove(key).filter(|old| old.starts_with("[conflict]"));
-            decide(store, Decisions::from([(key.into(), text)]));
-            return marks(&old.unwrap_or_default());
-        }
-    }
-    BTreeSet::new()
-}
-
-#[test]
-fn random_imports_lose_only_what_the_user_rejected() {
-    let versions = ["ab", "abc", "ca"].map(version);
-    for seed in seeds(25, 500) {
-        let mut dice = Dice::new(seed);
-        let mut computers = [(); 2].map(|()| (new_store(&versions[0]), BTreeSet::new()));
-        let mut files = vec![new_store(&versions[0])];
-        for step in 0..60 {
-            let (store, settled) = &mut computers[dice.below(2)];
-            match dice.below(6) {
-                0 => files.push(store.clone()),
-                1 => {
-                    let file = &files[dice.below(files.len())];
-                    let before = &written(store) | &(&written(file) - settled);
-                    let merged = import(store, file, || dice.pick(&[Side::Local, Side::File]));
-                    let lost = &(&before - &written(store)) - &rejected(&merged);
-                    assert!(lost.is_empty(), "seed {seed}, step {step}: lost {lost:?}");
-                    let again = merge(store, file, &Choices::new());
-                    assert_eq!(again.changes, [], "seed {seed}, step {step}");
-                }
-                _ => settled.extend(random_edit(store, format!("<{step}>"), &versions, &mut dice)),
-            }
-        }
-    }
 }
 
 #[test]
@@ -191,16 +128,102 @@ fn answers_to_different_questions_of_one_item_are_combined() {
 }
 
 #[test]
-fn file_switches_the_version_only_after_a_question() {
-    let history = |first, second| {
-        let mut store = new_store(&version(first));
-        edit_work(&mut store, |work| work.update(version(second)));
+fn file_switches_the_version_without_a_question_only_if_it_descends_from_the_stored_one() {
+    let opened = |store: &Documents, questions| {
+        let mut store = store.clone();
+        edit_work(&mut store, |work| work.update(version(questions)));
         store
     };
-    let (old, corrected) = (history("a", "a"), history("a", "ab"));
-    assert_eq!(merge(&corrected, &old, &Choices::new()), Merged::default());
-    assert_eq!(suggestions(&old, &corrected), [Side::File]);
-    assert_eq!(suggestions(&corrected, &history("ab", "a")), [Side::Local]);
+    let mut old = new_store(&version("a"));
+    let old_file = export(&mut old);
+    let mut corrected = opened(&old, "ab");
+    import(&mut corrected, &old_file, no_question);
+    import(&mut old, &export(&mut corrected), no_question);
+    assert_eq!([work(&old).copy, work(&corrected).copy], [version("ab"), version("ab")]);
+
+    // The other browser may have opened the links in the wrong order.
+    let reversed = export(&mut opened(&new_store(&version("ab")), "a"));
+    assert_eq!(import(&mut corrected, &reversed, || Side::Local).conflicts.len(), 1);
+}
+
+#[test]
+fn older_file_changes_nothing_but_can_be_restored() {
+    let mut store = new_store(&version("a"));
+    let write = |store: &mut Documents, text: &str| {
+        answer(store, "a", text);
+        store.insert(STEP.into(), text.into());
+        decide(store, score(text));
+    };
+    write(&mut store, "1");
+    let backup = export(&mut store);
+    write(&mut store, "2");
+    let newer = export(&mut store);
+
+    let merged = import(&mut store, &backup, no_question);
+    assert_eq!((merged.changes.len(), merged.older.len()), (0, 3));
+    let choices = merged.older.iter().map(|offer| (offer.id, Side::File)).collect();
+    let changes = merge(&store, &backup, &choices, salt()).changes;
+    apply(&mut store, &changes);
+
+    // A restored version is a new one, so the mistake does not return.
+    assert_eq!(import(&mut store, &newer, no_question).older.len(), 3);
+    assert_eq!(text_of(&store, "a"), Response::Text("1".into()));
+    assert_eq!([&store[STEP], &store["quorate-draft-v1:1"]], ["1", "2"]);
+    assert_eq!(scores(&store), score("1"));
+}
+
+#[test]
+fn newer_empty_value_does_not_replace_work_without_a_question() {
+    let write = |store: &mut Documents, text: &str| {
+        answer(store, "a", text);
+        store.extend([STEP, "quorate-draft-v1:1"].map(|key| (key.into(), text.into())));
+        store.insert(keys::DRAFT_INDEX.into(), "1".into());
+        decide(store, score(text));
+    };
+    let mut store = new_store(&version("a"));
+    write(&mut store, "1");
+    let mut other = export(&mut store);
+    write(&mut other, "");
+    let merged = merge(&store, &export(&mut other), &Choices::new(), salt());
+    assert_eq!(Vec::from_iter(merged.conflicts.iter().map(|it| it.side)), [None; 3]);
+    assert_eq!(merged.disagreements.len(), 1);
+}
+
+#[test]
+fn backup_restores_work_after_starting_over_and_later_work_does_not_replace_it() {
+    let mut store = new_store(&version("a"));
+    answer(&mut store, "a", "mine");
+    let backup = export(&mut store);
+    edit_work(&mut store, Progress::start_over);
+    let mut next_user = store.clone();
+    import(&mut store, &backup, no_question);
+    assert_eq!(text_of(&store, "a"), Response::Text("mine".into()));
+
+    answer(&mut next_user, "a", "theirs");
+    assert_eq!(import(&mut store, &export(&mut next_user), || Side::Local).conflicts.len(), 1);
+}
+
+#[test]
+fn progress_file_carries_the_histories_of_answers_and_lab_code() {
+    let mut computers = [(); 2].map(|()| new_store(&version("a")));
+    for trip in 0..4 {
+        let [from, to] = &mut computers;
+        answer(from, "a", &format!("answer {trip}"));
+        from.extend([(STEP.into(), format!("code {trip}")), (PASSED.into(), "first".into())]);
+        let file = progress_file(&export(from), WORK).expect("the work exists");
+        import(to, &Documents::from([(WORK.into(), file)]), no_question);
+        assert_eq!((text_of(to, "a"), &to[STEP]), (text_of(from, "a"), &from[STEP]));
+        assert!(!to.contains_key(keys::DRAFT_INDEX));
+        computers.reverse();
+    }
+}
+
+#[test]
+fn added_submission_is_named() {
+    let sources = |list: &str| Documents::from([(format!("{}a", keys::SOURCES), list.into())]);
+    let mut store = sources(r#"[["roster.csv",{},false]]"#);
+    let file = sources(r#"[["roster.csv",{},false],["late.txt",{},false]]"#);
+    assert_eq!(import(&mut store, &file, no_question).added_sources, ["late.txt"]);
 }
 
 #[test]
@@ -227,6 +250,7 @@ fn differing_decision_withholds_the_grade_until_it_is_made_again() {
         let [own, other] = [own, other].map(|text| book.decide(row, decision, text));
         let (mut store, mut file) = (Documents::new(), Documents::new());
         decide(&mut file, other);
+        let file = export(&mut file);
         for expected in ["", expected] {
             decide(&mut store, own.clone());
             let merged = import(&mut store, &file, no_question);
@@ -242,6 +266,7 @@ fn differing_decision_withholds_the_grade_until_it_is_made_again() {
 fn unreadable_document_is_reported_and_replaces_nothing() {
     let mut store = new_store(&version("a"));
     let damaged = [keys::COMPOSED, DECISIONS, "quorate-submissions-v1:a", WORK];
+    export(&mut store);
     let file = Documents::from(damaged.map(|key| (key.into(), "{".into())));
     let merged = import(&mut store, &file, no_question);
     assert_eq!(merged.unreadable, damaged);
@@ -249,7 +274,7 @@ fn unreadable_document_is_reported_and_replaces_nothing() {
 }
 
 #[test]
-fn declined_pass_or_finished_answer_is_not_suggested_again() {
+fn file_without_a_history_asks_once_and_nothing_is_preselected() {
     let [mut store, mut file] = [(STEP, "own"), (PASSED, "other")].map(|(key, text)| {
         let mut store = new_store(&version("a"));
         store.insert(key.into(), text.into());
@@ -257,9 +282,10 @@ fn declined_pass_or_finished_answer_is_not_suggested_again() {
         store
     });
     edit_work(&mut file, |work| work.submission.answer_mut("a").finished = true);
-    assert_eq!(suggestions(&store, &file), [Side::File; 2]);
+    let conflicts = merge(&store, &file, &Choices::new(), salt()).conflicts;
+    assert_eq!(Vec::from_iter(conflicts.iter().map(|conflict| conflict.side)), [None; 2]);
     import(&mut store, &file, || Side::Local);
-    assert_eq!(merge(&store, &file, &Choices::new()).changes, []);
+    assert_eq!(import(&mut store, &file, no_question).changes, []);
 }
 
 #[test]
@@ -276,12 +302,37 @@ fn score(text: &str) -> Decisions {
 }
 
 #[test]
-fn regrade_after_an_agreement_is_a_new_question() {
-    let (mut store, mut file) = (Documents::new(), Documents::new());
-    for (other, questions) in [("2", 1), ("2", 0), ("1", 0), ("2", 1)] {
-        decide(&mut store, score("1"));
-        decide(&mut file, score(other));
-        assert_eq!(import(&mut store, &file, no_question).disagreements.len(), questions);
+fn settled_score_is_not_disputed_on_either_computer_but_a_concurrent_regrade_is() {
+    let [mut teacher, mut assistant] = ["1", "2"].map(|text| {
+        let mut store = Documents::new();
+        decide(&mut store, score(text));
+        store
+    });
+    let send = |from: &mut Documents, to: &mut Documents| {
+        import(to, &export(from), no_question).disagreements.len()
+    };
+    assert_eq!(send(&mut assistant, &mut teacher), 1);
+    decide(&mut teacher, score("1"));
+    for _ in 0..2 {
+        assert_eq!(send(&mut assistant, &mut teacher) + send(&mut teacher, &mut assistant), 0);
+        assert_eq!([scores(&teacher), scores(&assistant)], [score("1"), score("1")]);
+    }
+    decide(&mut teacher, score("3"));
+    decide(&mut assistant, score("2"));
+    assert_eq!(send(&mut assistant, &mut teacher), 1);
+}
+
+#[test]
+fn conflict_that_release_1_7_stored_stays_until_it_is_settled() {
+    let pairs = r#"[["backup score 1 student s1","2c8c17b3e73633d7"],
+        ["score 1 student s1","[conflict] 1 | 2"]]"#;
+    let released = Documents::from([(DECISIONS.into(), pairs.into())]);
+    for mut store in [Documents::new(), released.clone()] {
+        import(&mut store, &released, no_question);
+        assert_eq!(scores(&store), score("[conflict] 1 | 2"));
+        decide(&mut store, score("2"));
+        assert_eq!(import(&mut store, &released, no_question).disagreements, []);
+        assert_eq!(scores(&store), score("2"));
     }
 }
 
@@ -313,23 +364,61 @@ fn answers_and_decisions_that_were_set_aside_are_merged() {
     assert_eq!(Vec::from_iter(store.keys()), [DECISIONS, WORK]);
 }
 
+fn released(name: &str) -> String {
+    std::fs::read_to_string(repository().join("tests/released").join(name)).expect(name)
+}
+
+fn released_backup(name: &str) -> Documents {
+    let text = released(name);
+    let lines = text.lines().map(|line| line.split_once('\t').expect(line));
+    lines.map(|(key, json)| (key.into(), serde_json::from_str(json).expect(key))).collect()
+}
+
+/// The backup of 1.7 and its spreadsheet have an unresolved conflict. That of 1.8 has corrected the
+/// score in its spreadsheet from 2 to 3.
+#[test]
+fn released_gradebooks_keep_their_conflicts_and_corrections() {
+    for (release, expected) in [("1.7.0", "[conflict] 3 | 2"), ("1.8.0", "3")] {
+        let mut store = Documents::new();
+        import(&mut store, &released_backup(&format!("gradebook-{release}.txt")), no_question);
+        let (_, json) = store.iter().find(|it| it.0.starts_with(keys::DECISIONS)).expect(release);
+        let pairs: Vec<(String, String)> = serde_json::from_str(json).expect(release);
+        let mut saved = Decisions::from_iter(pairs);
+
+        let sheet = released(&format!("grades-{release}.csv"));
+        let input =
+            text_input("grades.csv", sheet.trim_start_matches('\u{feff}'), InputRole::Scores);
+        let mut book = grade_inputs(&publish_file(&store[keys::GRADED]), vec![input]);
+        let mut regrade = |book: &mut Gradebook, changes: Decisions| {
+            saved.extend(changes);
+            book.apply_imported(&mut saved, salt());
+            book.restore(saved.clone());
+            while book.step() {}
+        };
+        regrade(&mut book, Decisions::new());
+        assert_eq!(book.decision(0, Decision::Score(0)), Some(expected));
+
+        let changes = book.decide(0, Decision::Score(0), "4");
+        regrade(&mut book, changes);
+        assert_eq!(grades(&book), ["4"], "{release}");
+    }
+}
+
 #[test]
 fn released_backup_keeps_its_settled_questions() {
-    let path = repository().join("tests/released/progress-1.7.0.txt");
-    let text = std::fs::read_to_string(path).expect("the record should exist");
-    let lines = text.lines().map(|line| line.split_once('\t').expect(line));
-    let file: Documents =
-        lines.map(|(key, json)| (key.into(), serde_json::from_str(json).expect(key))).collect();
+    let file = released_backup("progress-1.7.0.txt");
     let mut store = Documents::new();
     let merged = import(&mut store, &file, no_question);
     assert_eq!(merged.shelved, ["First version"]);
-    assert!(store.keys().eq(file.keys()));
+    assert!(store.keys().filter(|key| !key.starts_with(keys::HISTORY)).eq(file.keys()));
     assert!(work(&store).has_replaced(&version("a")));
     assert_eq!(work(&store).declined_answers.len(), 1);
-    assert_eq!(decisions(&store), score("1"));
+    assert_eq!(scores(&store), score("1"));
 
     // The browser that wrote the backup had already rejected this score.
     let mut rejected = Documents::new();
     decide(&mut rejected, score("2"));
-    assert_eq!(merge(&file, &rejected, &Choices::new()), Merged::default());
+    let mut upgraded = file;
+    assert_eq!(import(&mut upgraded, &rejected, no_question).disagreements, []);
+    assert_eq!(scores(&upgraded), score("1"));
 }

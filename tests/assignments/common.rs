@@ -24,8 +24,12 @@ pub(crate) const CATALOG: Catalog = Catalog {
 
 /// Publishes an assignment definition that consists of a header and `items`.
 pub(crate) fn publish(items: &str) -> PublishedAssignment {
+    publish_file(&format!("version = 1\ntitle = 'Homework'\n{items}"))
+}
+
+pub(crate) fn publish_file(definition: &str) -> PublishedAssignment {
     quorate_catalog::install();
-    let assignment = Assignment::read(&format!("version = 1\ntitle = 'Homework'\n{items}"));
+    let assignment = Assignment::read(definition);
     assignment.and_then(|it| it.publish(&CATALOG)).unwrap_or_else(|error| panic!("{error}"))
 }
 
@@ -146,4 +150,13 @@ pub(crate) const HOMEWORK: &str = include_str!("homework.toml");
 pub(crate) fn homework() -> PublishedAssignment {
     let assignment = Assignment::read(&HOMEWORK.replace("137 fire B election\n", ""));
     assignment.and_then(|it| it.publish(&CATALOG)).expect("a valid assignment")
+}
+
+/// A number that differs at each call, as the page's random one does.
+pub(super) fn salt() -> quorate_assignment::Salt {
+    thread_local! {
+        static COUNT: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
+    }
+    COUNT.set(COUNT.get() + 1);
+    COUNT.get()
 }

@@ -1,8 +1,10 @@
 //! Tests of reading back an export that was edited in a spreadsheet.
 
-use quorate_assignment::{CsvFormat, Decision, Decisions, Gradebook, InputRole, Table};
+use quorate_assignment::{
+    CsvFormat, Decision, Decisions, Gradebook, InputRole, Table, record_decisions,
+};
 
-use super::common::{grade, grade_inputs, grades, publish, text_input};
+use super::common::{grade, grade_inputs, grades, publish, salt, text_input};
 use super::review::{link, quiz};
 
 /// Exports a class in which Ada has 1 point and then 3, Bo has 1, and Cy has no submission.
@@ -88,9 +90,9 @@ fn conflict_is_resolved_by_entering_a_score() {
     assert_eq!(grades(&import(&[&edit(&book.to_csv(CsvFormat::Full), 3, title, "0")]))[1], "1");
 
     let mut saved = Decisions::new();
-    book.apply_imported(&mut saved);
+    book.apply_imported(&mut saved, salt());
     saved.extend(book.decide(2, Decision::Score(1), "1.5"));
-    book.apply_imported(&mut saved);
+    book.apply_imported(&mut saved, salt());
     book.restore(saved);
     while book.step() {}
     assert_eq!(grades(&book)[1], "2.5");
@@ -107,7 +109,7 @@ fn spreadsheet_replaces_only_the_score_that_it_was_exported_with() {
     for (on_page, in_file, expected) in [("1", "2", "3"), ("0.5", "1", ""), ("0.5", "2", "")] {
         let mut book = import(&[&edit(&exported, 3, title, in_file)]);
         let mut saved = book.decide(2, Decision::Score(1), on_page);
-        book.apply_imported(&mut saved);
+        book.apply_imported(&mut saved, salt());
         book.restore(saved);
         while book.step() {}
         assert_eq!(grades(&book)[1], expected, "{on_page} and {in_file}");
@@ -120,16 +122,54 @@ fn editing_an_escaped_comment_adds_no_apostrophes() {
     assert_eq!(book.decision(2, Decision::Comment), Some("- late; +1 for effort"));
 }
 
+/// Grades the files as the page does, with the decisions that it has saved.
+fn regrade(files: &[&str], saved: &mut Decisions) -> Gradebook {
+    let mut book = import(files);
+    book.apply_imported(saved, salt());
+    book.restore(saved.clone());
+    while book.step() {}
+    book
+}
+
 #[test]
 fn spreadsheet_does_not_silently_replace_the_score_from_a_removed_one() {
     let [new, old] = ["2", "1"].map(|score| edit(&export(), 3, "2. Question [2]", score));
-    for (first, expected) in [(import(&[&new]), "[conflict] 2 | 1"), (import(&[&new, &old]), "1")] {
-        let mut saved = Decisions::new();
-        first.apply_imported(&mut saved);
-        let mut book = import(&[&old]);
-        book.apply_imported(&mut saved);
-        book.restore(saved);
-        while book.step() {}
-        assert_eq!(book.decision(2, Decision::Score(1)), Some(expected));
+    let mut saved = Decisions::new();
+    regrade(&[&new], &mut saved);
+    let book = regrade(&[&old], &mut saved);
+    assert_eq!(book.decision(2, Decision::Score(1)), Some("[conflict] 2 | 1"));
+}
+
+#[test]
+fn older_spreadsheet_does_not_dispute_a_later_correction() {
+    let title = "2. Question [2]";
+    let first = edit(&export(), 3, title, "1");
+    let mut saved = Decisions::new();
+    let mut book = regrade(&[&first], &mut saved);
+    saved.extend(book.decide(2, Decision::Score(1), "2"));
+    record_decisions(&mut saved, salt());
+    let corrected = regrade(&[&first], &mut saved).to_csv(CsvFormat::Full);
+
+    // The teacher edits another cell, or changes the score back.
+    for (second, expected) in
+        [(edit(&corrected, 4, "Grade override", "1"), "2"), (edit(&corrected, 3, title, "1"), "1")]
+    {
+        for files in [[&*first, &second], [&second, &first]] {
+            for book in [regrade(&files, &mut saved.clone()), import(&files)] {
+                assert_eq!(book.decision(2, Decision::Score(1)), Some(expected));
+            }
+        }
+    }
+}
+
+#[test]
+fn spreadsheet_that_release_1_7_applied_does_not_dispute_a_later_correction() {
+    let file = edit(&export(), 3, "2. Question [2]", "1");
+    let mut saved = import(&[&file]).decide(2, Decision::Score(1), "2");
+    for key in Vec::from_iter(saved.keys().cloned()) {
+        saved.insert(format!("imported {key}"), "1".into());
+    }
+    for _ in 0..2 {
+        assert_eq!(regrade(&[&file], &mut saved).decision(2, Decision::Score(1)), Some("2"));
     }
 }

@@ -5,6 +5,7 @@ mod classes;
 mod common;
 mod copies;
 mod course;
+mod exchanges;
 mod formats;
 mod gradebook;
 mod groups;

@@ -27,7 +27,9 @@ fn work(id: &str, name: &str, choice: usize) -> Progress {
     let mut submission = new_submission(&published, id, name);
     submission.answer_mut("1").set_response(0, Response::Text("4".into()));
     submission.answer_mut("2").set_response(0, Response::Choices(vec![choice]));
-    Progress { submission, ..Progress::new(published.student_copy().clone()) }
+    let mut progress = Progress::new(published.student_copy().clone());
+    progress.submission = submission;
+    progress
 }
 
 pub(super) fn link(id: &str, name: &str, choice: usize) -> String {

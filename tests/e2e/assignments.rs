@@ -471,6 +471,7 @@ fn backup_merges_answers_and_keeps_conflicting_code() {
     page.find("heading", "1 of 2 done");
     save_code("new");
     drop_file(&page, "backup.txt", &backup);
+    page.find_by_prefix("radio", "In this browser").click();
     page.find("button", "Import with these choices").click();
     page.wait_for_text("Progress imported");
     page.find("button", "Close").click();

@@ -1,5 +1,7 @@
 //! Tests in which two copies of the same work meet: two tabs, or a browser and a file.
 
+use serde_json::{Value, json};
+
 use crate::assignments::{
     QUESTIONS, canvas_grades, enter_student_details, go_to, open, restore, student_link, submit,
 };
@@ -36,13 +38,19 @@ fn import_keeps_a_passed_lab_and_adds_the_missing_answer() {
     page.wait_for_text("// started");
     page.assert_accessible();
     page.find("button", "Import with these choices").click();
+    page.wait_for_text("Choose a version of each item.");
+    page.find_by_prefix("radio", "In this browser").click();
+    page.find("button", "Import with these choices").click();
     page.find("link", "Draft 1");
     page.find("button", "Close").click();
     page.find("heading", "2 of 2 done");
 
+    // The choice stands, but the file can still be restored.
     drop_file(&page, &name, &progress);
+    page.wait_for_text("1 item is older in the file");
+    page.select("[role=status] summary").click();
     page.find_by_prefix("radio", "In the file").click();
-    page.find("button", "Import with these choices").click();
+    page.find("button", "Restore the chosen versions").click();
     page.find("heading", "1 of 2 done");
     let draft = page.find("link", "Draft 2").attribute("href");
     assert_eq!(draft.as_deref(), Some("#/editor/draft/2"));
@@ -85,10 +93,89 @@ fn export_uses_the_score_from_another_tab() {
     assert_eq!(canvas_grades(&page), ["0.75"]);
 }
 
+/// Replaces the browser's storage, as if the user had moved to another computer. Returns the storage
+/// of the computer that the user has left.
+fn switch_computer(page: &Page, storage: &Value) -> Value {
+    go_to(page, "#/gallery/exercises");
+    page.find("button", "Export progress");
+    let script = "const left = { ...localStorage };
+        localStorage.clear();
+        Object.assign(localStorage, arguments[0]);
+        return left";
+    let left = page.evaluate_with(script, vec![storage.clone()]);
+    page.reload();
+    left
+}
+
 #[test]
-fn different_score_in_a_backup_is_withheld_until_the_teacher_decides() {
+fn work_that_was_continued_on_another_computer_returns_without_a_question() {
+    let link = student_link(LAB_AND_ESSAY);
+    let page = open(&link);
+    let work = |text: &str| {
+        go_to(&page, &link);
+        page.select("textarea").press(text);
+        page.find("heading", "1 of 2 done");
+        page.evaluate(&format!(
+            "localStorage['quorate-lab-v1:broadcast/2'] = '// {text}';
+            localStorage['quorate-draft-v1:1'] = '// draft {text}';
+            localStorage['quorate-drafts-v1'] = '1'"
+        ));
+        back_up(&page)
+    };
+    let first = work("Loss");
+    let school = switch_computer(&page, &json!({}));
+    restore(&page, &first);
+    let continued = work("Again");
+    switch_computer(&page, &school);
+
+    page.find("button", "Export progress");
+    drop_file(&page, "quorate-progress.txt", &continued);
+    page.wait_for_text("Updated from the file: Homework · 2. Why retransmit?");
+    page.find("link", "Draft 1");
+    page.assert_accessible();
+    let stored = |key: &str| page.evaluate(&format!("return localStorage['{key}']"));
+    assert_eq!(stored("quorate-lab-v1:broadcast/2"), "// Again");
+    assert_eq!(stored("quorate-draft-v1:1"), "// draft Again");
+    assert_eq!(stored("quorate-drafts-v1"), "1");
+    page.find("button", "Close").click();
+    go_to(&page, &link);
+    assert!(page.select("textarea").property("value").is_some_and(|it| it.contains("Again")));
+}
+
+#[test]
+fn assistant_gets_the_corrected_key_and_score_and_does_not_dispute_them() {
     let page = gradebook_with_score("0.75");
+    let first = back_up(&page);
+    let teacher = switch_computer(&page, &json!({}));
+    restore(&page, &first);
+    let untouched = back_up(&page);
+    let assistant = switch_computer(&page, &teacher);
+
+    give_score(&page, "0.25");
+    drop_file(&page, "quorums.toml", &QUESTIONS.replace("3.0", "4.0"));
+    page.wait_for_text("1. How many of five nodes form a majority?\nanswer = 4.0");
+    page.find("button", "Switch version").click();
+    restore(&page, &untouched);
+    go_to(&page, "#/assignment/grade");
+    assert_eq!(canvas_grades(&page), ["0.25"]);
+    let corrected = back_up(&page);
+
+    switch_computer(&page, &assistant);
+    restore(&page, &corrected);
+    go_to(&page, "#/assignment/grade");
+    assert_eq!(canvas_grades(&page), ["0.25"]);
+    let key = page.evaluate("return localStorage['quorate-gradebook-assignment']");
+    assert!(key.as_str().is_some_and(|it| it.contains("answer = 4.0")), "{key}");
+}
+
+#[test]
+fn concurrent_score_in_a_backup_is_withheld_until_the_teacher_decides() {
+    let page = gradebook_with_score("1");
+    back_up(&page);
+    let teacher = page.evaluate("return { ...localStorage }");
+    give_score(&page, "0.75");
     let backup = back_up(&page);
+    switch_computer(&page, &teacher);
     give_score(&page, "0.25");
     restore(&page, &backup);
     go_to(&page, "#/assignment/grade");
@@ -98,6 +185,27 @@ fn different_score_in_a_backup_is_withheld_until_the_teacher_decides() {
     restore(&page, &backup);
     go_to(&page, "#/assignment/grade");
     assert_eq!(canvas_grades(&page), ["0.5"]);
+}
+
+#[test]
+fn comparing_versions_marks_a_changed_choice_and_keeps_the_correction() {
+    let [old, corrected] = ["lastApplied", "votedFor"].map(|choice| {
+        student_link(&format!(
+            "version = 1\ntitle = 'T'\n[[item]]\ntype = 'multiple'\nquestion = 'What persists?'\n\
+             choices = ['currentTerm', '{choice}']\ncorrect = [1]\npoints = 2"
+        ))
+    });
+    let page = open(&old);
+    page.wait_for_text("lastApplied");
+    go_to(&page, &corrected);
+    page.find("button", "Compare versions").click();
+    page.find("dialog", "Compare versions");
+    let marks = "return [...document.querySelectorAll('dialog mark')].map((it) => it.textContent)";
+    assert_eq!(page.evaluate(marks), json!(["votedFor", "lastApplied"]));
+    page.assert_accessible();
+    page.select("dialog .button.is-primary").click();
+    page.wait_until_gone("dialog", "Compare versions");
+    assert!(page.text().contains("votedFor") && !page.text().contains("lastApplied"));
 }
 
 #[test]
@@ -121,7 +229,7 @@ fn old_link_or_progress_file_does_not_undo_a_correction() {
 
     go_to(&page, &old);
     page.find("button", "Compare versions").click();
-    page.find("button", "Switch version").click();
+    page.find("button", "Go back to the previous version").click();
     page.wait_until_gone("button", "Compare versions");
     page.wait_for_text("five nodes");
 }
@@ -273,6 +381,7 @@ fn keeping_your_work_gives_no_credit_for_the_lessons_of_another_student() {
     go_to(&page, &link);
     enter_student_details(&page, "s2", "Bo");
     drop_file(&page, "backup.txt", &backup);
+    page.find_by_prefix("radio", "In this browser").click();
     page.find("button", "Import with these choices").click();
     page.wait_for_text("Progress imported");
     assert_eq!(page.evaluate("return localStorage['quorate-finished'] ?? ''"), "");

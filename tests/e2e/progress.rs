@@ -82,6 +82,7 @@ fn lab_results_are_restored_only_for_the_code_that_earned_them() {
         localStorage['quorate-lab-results-v2:a'] = JSON.stringify([['new', 'Passed']]);",
     );
     import(&page, "labs", exported.as_bytes());
+    page.find_by_prefix("radio", "In this browser").click();
     page.find("button", "Import with these choices").click();
     page.wait_for_text("Progress imported");
     let stored = "return ['tests-v1:raft/1', 'tests-v1:raft/2', 'results-v2:a']

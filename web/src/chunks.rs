@@ -226,6 +226,7 @@ const SIMULATOR: Chunk = Chunk {
     render: render::<{ UiChunk::Simulator as usize }>,
     open_lesson: |_| None,
     allows_action: |_, _| false,
+    record_versions: || {},
     mount: || _ = yew::Renderer::<App>::new().render(),
 };
 
@@ -318,5 +319,10 @@ fn editor() -> Loaded {
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(assignments, fallible))]
 fn assignments() -> Loaded {
-    Ok(Chunk { render: render::<{ UiChunk::Assignments as usize }>, open_lesson, ..SIMULATOR })
+    Ok(Chunk {
+        render: render::<{ UiChunk::Assignments as usize }>,
+        open_lesson,
+        record_versions: assignment::record_versions,
+        ..SIMULATOR
+    })
 }

@@ -5,7 +5,7 @@
 //! memory until the page is closed.
 
 use quorate_assignment::backup::keys::{
-    DRAFT, DRAFT_INDEX, DRAFT_RUN, STEP, STEP_PASSED, STEP_TESTS,
+    DRAFT, DRAFT_INDEX, DRAFT_RUN, HISTORY, STEP, STEP_PASSED, STEP_TESTS,
 };
 
 use crate::platform::browser::work_storage::{has_unsaved, hold_back, read, write};
@@ -51,6 +51,13 @@ pub(crate) fn save(number: u32, code: &str) {
 pub(crate) fn delete(number: u32) {
     update(number, None);
     write(&run_key(number), None);
+    forget_history(&draft_key(number));
+}
+
+/// Ends a document's version history. What takes its place is not an edit of it, and so never
+/// replaces it on another computer without a question.
+fn forget_history(key: &str) {
+    write(&format!("{HISTORY}{key}"), None);
 }
 
 fn run_key(number: u32) -> String {
@@ -152,6 +159,7 @@ pub(crate) fn save_step(name: &str, source: &str) {
 /// until the draft is saved.
 pub(crate) fn copy_step(name: &str, source: &str) -> u32 {
     let number = import(source);
+    forget_history(&step_key(name));
     hold_back(&step_key(name));
     hold_back(&passing_key(name));
     number
@@ -187,6 +195,7 @@ pub(crate) fn withdraw_pass(name: &str, failing_source: &str) {
 /// Deletes the saved code for a step.
 pub(crate) fn delete_step(name: &str) {
     write(&step_key(name), None);
+    forget_history(&step_key(name));
     write(&tests_version_key(name), None);
     write(&passing_key(name), None);
 }

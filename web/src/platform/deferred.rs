@@ -65,6 +65,8 @@ pub(crate) struct Chunk {
     pub(crate) open_lesson: fn(&Source) -> Option<OpenedLesson>,
     /// True if the scenario's exercise allows an action. Only [`UiChunk::Exercises`] can tell.
     pub(crate) allows_action: fn(&Scenario, &Action) -> bool,
+    /// Records the versions of the user's documents. Only [`UiChunk::Assignments`] can.
+    pub(crate) record_versions: fn(),
     /// Replaces the document's content with the app.
     pub(crate) mount: fn(),
 }

@@ -23,6 +23,7 @@ mod encoding;
 mod error;
 mod file;
 mod gradebook;
+mod history;
 pub mod limits;
 mod outline;
 mod points;
@@ -42,11 +43,12 @@ pub use catalog::{BuiltinLesson, Catalog, LabStep, builtin_name};
 pub use encoding::decode_text;
 pub use error::Error;
 pub use gradebook::{
-    Change, ChangedField, Column, CsvFormat, Decision, Decisions, Disagreement, ExportPreview,
-    FileContent, Flag, FlagKind, Gradebook, Group, GroupKind, Input, InputRole, LabJob, LabResult,
-    LinkReport, LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, Transfer,
-    merge_backup, transfers,
+    BackupDifferences, Change, ChangedField, Column, CsvFormat, Decision, Decisions, Disagreement,
+    ExportPreview, FileContent, Flag, FlagKind, Gradebook, Group, GroupKind, Input, InputRole,
+    LabJob, LabResult, LinkReport, LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling,
+    Tally, Transfer, merge_backup, record_decisions, transfers,
 };
+pub use history::Salt;
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};
 pub use question::{AnswerKey, Question, QuestionKind, Response, parse_number};

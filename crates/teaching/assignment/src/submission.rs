@@ -11,6 +11,7 @@ use quorate_simulator::{ScheduledAction, Setup};
 use serde::{Deserialize, Serialize};
 
 use crate::error::{Error, Result, check_length, excerpt};
+use crate::history::{Histories, History};
 use crate::is_default;
 use crate::limits::{CHOICES_MAX, ITEMS_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use crate::outline::{ItemOutline, MappedAnswer, map_answers};
@@ -98,9 +99,24 @@ pub struct Progress {
     /// The hashes of the versions of the assignment that [`Self::update`] has replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub replaced_revisions: BTreeSet<String>,
-    /// The hashes of the answers that an import suggested and the student declined.
+    /// The hashes of the imported answers that the student declined in release 1.7.
     #[serde(default, skip_serializing_if = "is_default")]
     pub declined_answers: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) history: WorkHistory,
+    /// In a progress file, the documents with the code of the assignment's lab steps.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) code: BTreeMap<String, String>,
+}
+
+/// The version histories of the parts of a [`Progress`]. A submission never includes them.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct WorkHistory {
+    pub(crate) copy: History,
+    pub(crate) name: History,
+    /// By item ID.
+    pub(crate) answers: Histories,
 }
 
 impl Submission {
@@ -351,7 +367,19 @@ impl Progress {
             changed_items: Vec::new(),
             replaced_revisions: BTreeSet::new(),
             declined_answers: BTreeSet::new(),
+            history: WorkHistory::default(),
+            code: BTreeMap::new(),
         }
+    }
+
+    /// Deletes the student's details and answers. Their histories go too, so that later answers
+    /// never replace these on another computer, and a backup brings these back.
+    pub fn start_over(&mut self) {
+        self.submission = Submission::new(&self.copy);
+        self.changed_items.clear();
+        self.declined_answers.clear();
+        self.history.name = History::default();
+        self.history.answers.clear();
     }
 
     /// True if the student has already switched from `copy` to another version.
@@ -406,9 +434,18 @@ impl Progress {
             ..Submission::new(&copy)
         };
         let changed_before = std::mem::take(&mut self.changed_items);
+        // A history follows its answer to the item's new ID and to its reordered choices.
+        let mut histories = std::mem::take(&mut self.history.answers);
+        let mut move_history = |from: &str, old: &Answer, to: &str, new: &Answer| {
+            if let Some(mut history) = histories.remove(from) {
+                history.convert(old, new);
+                self.history.answers.insert(to.to_owned(), history);
+            }
+        };
         for (item, mapped) in copy.items.iter().zip(old.map_to(&new.revision, &new.outline)) {
             let Some((former_id, answer)) = mapped.former_id.zip(mapped.answer) else { continue };
-            old.answers.remove(&former_id);
+            let former = old.answers.remove(&former_id).unwrap_or_default();
+            move_history(&former_id, &former, &item.id, &answer);
             if mapped.has_changed || changed_before.contains(&former_id) {
                 self.changed_items.push(item.id.clone());
             }
@@ -424,7 +461,9 @@ impl Progress {
                 item.id.clone_from(&id);
                 new.outline.push(item);
             }
+            let former = answer.clone();
             answer.solution.iter_mut().for_each(|it| it.move_to_item(&former_id, &id));
+            move_history(&former_id, &former, &id, &answer);
             new.answers.insert(id, answer);
         }
         self.submission = new;

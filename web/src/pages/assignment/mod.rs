@@ -18,6 +18,8 @@ mod store;
 mod student;
 mod view;
 
+pub(crate) use import::record_versions;
+
 use quorate_assignment::Catalog;
 use yew::{Html, Properties, component, html, use_effect_with};
 

@@ -8,7 +8,7 @@ use quorate_assignment::backup::{keys, shelf_key};
 use quorate_core::{Language, tr};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
-use super::import::{definition_lines, excerpt, switch_dialog};
+use super::import::{Switch, definition_lines, excerpt, switch_dialog};
 use super::store::{StorageSlot, notify, use_store};
 use super::view::button;
 use crate::platform::browser::work_storage;
@@ -140,6 +140,5 @@ pub(super) fn version_dialog(
 ) -> Html {
     let versions =
         [definition_lines(stored, new, language), definition_lines(new, stored, language)];
-    let note = tr!(language, "The other version is kept under “Stored assignments”.");
-    switch_dialog(&versions, note, onanswer, language)
+    switch_dialog(Switch::Definition, &versions, onanswer, language)
 }

@@ -11,10 +11,12 @@ use quorate_assignment::backup::keys::is_document;
 use quorate_core::{Text, text};
 use quorate_scenario::compressed;
 use web_sys::File;
+use yew::platform::spawn_local;
 
 use super::backup;
 use super::progress::STORAGE_KEY;
 use crate::platform::browser::{load_from_storage, read_text, save_file, save_to_storage};
+use crate::platform::deferred::{UiChunk, try_load};
 use crate::state::{AppAction, CompletedLessons, Dispatcher};
 
 const FILE_STEM: &str = "quorate-progress";
@@ -120,8 +122,18 @@ impl Progress {
 
 /// Downloads all of the user's work as a file.
 pub(crate) fn export_progress() {
-    let text = Progress::load().to_file() + backup::export().as_str();
-    save_file(&format!("{FILE_STEM}.txt"), "text/plain", &text);
+    spawn_local(async {
+        // The documents' formats are in the assignments' chunk. Without it, the file is still
+        // complete, and an import asks about the changes that have no recorded version.
+        if !backup::export().is_empty()
+            && try_load(UiChunk::Assignments).await
+            && let Some(chunk) = UiChunk::Assignments.get()
+        {
+            (chunk.record_versions)();
+        }
+        let text = Progress::load().to_file() + backup::export().as_str();
+        save_file(&format!("{FILE_STEM}.txt"), "text/plain", &text);
+    });
 }
 
 /// Returns true if the file is named like an exported progress file, such as `quorate-progress

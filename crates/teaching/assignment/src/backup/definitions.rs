@@ -1,8 +1,10 @@
 //! Merges assignment definitions. The composer and the gradebook each have one open, and the others
 //! are *shelved*.
 
-use super::{Difference, Merger, Side, keys};
+use super::versions::Slot;
+use super::{Difference, Merger, Pair, Side, keys};
 use crate::Assignment;
+use crate::history::History;
 use crate::student_copy::digest;
 
 /// Returns the key under which to shelve a definition. Each version has its own.
@@ -24,22 +26,39 @@ impl Merger<'_> {
             Some(stored) => Assignment::read(stored).ok()?,
             None => Assignment::default(),
         };
-        let side = if local.is_blank() {
-            Side::File
-        } else if local.is_other_version_of(&imported) {
-            let versions = Box::new([local.clone(), imported.clone()]);
-            let difference = Difference::Definition(key.into(), versions);
-            self.ask(&(key, local.to_file(), text), Side::Local, difference)
-        } else {
-            Side::Local
-        };
-        if side == Side::File {
+        if !local.is_blank() && local.effective_id() != imported.effective_id() {
+            self.shelve(&imported);
+            return Some(());
+        }
+
+        let slot = Slot::definition(key, &imported);
+        let values = [local.to_file(), imported.to_file()];
+        let file_history = History::in_file(slot.read(self.file).as_ref(), &values[1]);
+        let mut history = slot.read(&self.documents).unwrap_or_default();
+        if local.is_blank() {
+            history = file_history;
             self.documents.insert(key.into(), text.into());
+        } else if values[0] == values[1] {
+            history.join(&file_history);
+        } else {
+            let pair = Pair {
+                history: &mut history,
+                file_history: &file_history,
+                values,
+                is_erasure: imported.items.is_empty() && !local.items.is_empty(),
+                difference: Difference::Definition(Box::new([local.clone(), imported.clone()])),
+            };
+            // The composer and the gradebook often hold the same pair, which needs one question.
+            let winner = self.decide(&"definition", pair);
+            if winner.side == Side::File {
+                self.documents.insert(key.into(), text.into());
+            }
+            if winner.is_chosen {
+                let [_, other] = winner.side.first([local, imported]);
+                self.shelve(&other);
+            }
         }
-        let [chosen, other] = side.first([local, imported]);
-        if other != chosen && !other.is_blank() {
-            self.shelve(&other);
-        }
+        slot.write(&mut self.documents, history);
         Some(())
     }
 

@@ -7,6 +7,9 @@ pub const DRAFT_INDEX: &str = "quorate-drafts-v1";
 pub const DRAFT: &str = "quorate-draft-v1:";
 /// The latest run of a draft.
 pub const DRAFT_RUN: &str = "quorate-draft-run-v1:";
+/// Followed by the key of a draft, a lab step or an open definition, that document's version
+/// history. Earlier releases accept this key in a backup, and ignore it.
+pub const HISTORY: &str = "quorate-draft-run-v1:history:";
 /// The latest code of a lab step.
 pub const STEP: &str = "quorate-lab-v1:";
 /// The code that passed a lab step.
@@ -23,6 +26,8 @@ pub const GRADED: &str = "quorate-gradebook-assignment";
 pub const SHELVED: &str = "quorate-assignment-draft:";
 /// A teacher's grading decisions.
 pub const DECISIONS: &str = "quorate-decisions-v1:";
+/// The submissions, rosters and spreadsheets in a gradebook.
+pub const SOURCES: &str = "quorate-submissions-v1:";
 /// The scores of free-text answers, as earlier releases stored them.
 pub const SCORES: &str = "quorate-scores-v1:";
 /// Within [`SCORES`], the prefix of an imported score that the gradebook has yet to compare with
@@ -54,7 +59,7 @@ const KINDS: [(&str, Kind); 13] = [
     (SCORES, Kind::Decisions),
     (DECISIONS, Kind::Decisions),
     ("quorate-lab-results-v2:", Kind::List),
-    ("quorate-submissions-v1:", Kind::List),
+    (SOURCES, Kind::List),
     ("quorate-shared-v1:", Kind::List),
 ];
 

@@ -1,18 +1,19 @@
 //! Merges a backup or a progress file into the documents that a browser has stored.
 //!
-//! Anything that only one side has is kept. If the sides differ, no clock decides:
+//! Anything that only one side has is kept. If the sides differ, their [histories](crate::history)
+//! decide: a version replaces its ancestors. After concurrent edits, a person does:
 //!
 //! | Document | Who decides | The other version |
 //! |---|---|---|
-//! | An answer | The user, through a [`Conflict`] | Is dropped |
-//! | A lab step's code | The user | Becomes a draft |
+//! | An answer, a name or a student's version of an assignment | The user, through a [`Conflict`] | Is dropped |
+//! | A draft, or a lab step's code | The user | Becomes a draft |
 //! | An assignment definition | The user | Is shelved |
-//! | A student's version of an assignment | The user, unless the file's is outdated | Is dropped |
 //! | A grading decision | The teacher, in the gradebook | Is listed until then |
 
 mod code;
 mod definitions;
 pub mod keys;
+mod versions;
 mod work;
 
 use std::collections::BTreeMap;
@@ -20,18 +21,24 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::gradebook::{Decisions, Disagreement, merge_backup};
+use crate::gradebook::{Disagreement, merge_backup};
+use crate::history::{Ancestry, History, Salt};
 use crate::student_copy::digest;
 use crate::{Answer, Assignment, Progress, StudentCopy};
 pub use code::StepCode;
 pub use definitions::shelf_key;
 use keys::Kind;
+pub use versions::record_versions;
+pub use work::progress_file;
 
 /// The text of each document, by [key](keys).
 pub type Documents = BTreeMap<String, String>;
 
 /// The user's choices, by [`Conflict::id`].
 pub type Choices = BTreeMap<u64, Side>;
+
+/// A change to a document: its key, and its new text or `None` to delete it.
+pub type Change = (String, Option<String>);
 
 /// One of the two copies. Every pair in this module is in this order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -57,8 +64,8 @@ impl Side {
 pub struct Conflict {
     /// A hash of both values, so that a choice does not apply after another tab has changed one.
     pub id: u64,
-    /// The user's choice, or else the suggested side.
-    pub side: Side,
+    /// The user's choice. Until there is one, the merge keeps the stored value.
+    pub side: Option<Side>,
     /// The two values.
     pub difference: Difference,
 }
@@ -76,8 +83,12 @@ pub enum Difference {
     Answer(StudentCopy, String, Box<[Answer; 2]>),
     /// The name of a lab step, and its code.
     Code(String, [StepCode; 2]),
-    /// The key of an open assignment definition, and its content.
-    Definition(String, Box<[Assignment; 2]>),
+    /// The number of a draft, and its code.
+    Draft(u32, [String; 2]),
+    /// An open assignment definition.
+    Definition(Box<[Assignment; 2]>),
+    /// The grading decisions of one gradebook.
+    Decisions(Vec<Disagreement>),
 }
 
 /// The effect of an import.
@@ -85,11 +96,19 @@ pub enum Difference {
 pub struct Merged {
     /// The documents to write, or to delete if `None`. Copies precede the changes that replace
     /// their originals, so it is safe to stop when the storage is full.
-    pub changes: Vec<(String, Option<String>)>,
+    pub changes: Vec<Change>,
     /// The questions that the user must see before the changes are applied.
     pub conflicts: Vec<Conflict>,
+    /// The stored versions that the file's newer ones replace.
+    pub updated: Vec<Difference>,
+    /// The file's versions that are older than the stored ones. Choosing the file restores one.
+    pub older: Vec<Conflict>,
     /// The lab step and the draft number of each program that was not chosen.
     pub drafts: Vec<(String, u32)>,
+    /// The numbers of the other new drafts.
+    pub added_drafts: Vec<u32>,
+    /// The file names of the submissions, rosters and spreadsheets that are added to gradebooks.
+    pub added_sources: Vec<String>,
     /// The titles of the newly shelved definitions.
     pub shelved: Vec<String>,
     /// The grading decisions that the teacher must make again.
@@ -99,10 +118,11 @@ pub struct Merged {
 }
 
 struct Merger<'a> {
-    /// The documents before the import.
-    local: &'a Documents,
     documents: Documents,
+    /// The imported documents.
+    file: &'a Documents,
     choices: &'a Choices,
+    salt: Salt,
     /// The file's code, by lab step.
     steps: BTreeMap<String, StepCode>,
     /// The lab steps that follow the choice between two students.
@@ -111,11 +131,13 @@ struct Merger<'a> {
 }
 
 /// Computes the effect of importing `file`. A choice can add or remove other conflicts.
-pub fn merge(local: &Documents, file: &Documents, choices: &Choices) -> Merged {
+pub fn merge(local: &Documents, file: &Documents, choices: &Choices, salt: Salt) -> Merged {
+    let file = &work::with_enclosed_code(file);
     let mut merger = Merger {
-        local,
-        documents: local.clone(),
+        documents: versions::recorded(local, salt),
+        file,
         choices,
+        salt,
         steps: code::steps(file),
         step_owners: BTreeMap::new(),
         result: Merged::default(),
@@ -125,7 +147,7 @@ pub fn merge(local: &Documents, file: &Documents, choices: &Choices) -> Merged {
             Some(Kind::Work) => merger.work(key.trim_start_matches(keys::RESTORED), text),
             Some(Kind::Definition) => merger.definition(key, text),
             Some(Kind::Decisions) => {
-                merger.decisions(key.trim_start_matches(keys::RESTORED), text, file)
+                merger.decisions(key.trim_start_matches(keys::RESTORED), text, local)
             }
             Some(Kind::List) => merger.list(key, text),
             Some(Kind::Code) | None => continue,
@@ -134,43 +156,113 @@ pub fn merge(local: &Documents, file: &Documents, choices: &Choices) -> Merged {
             merger.result.unreadable.push(key.clone());
         }
     }
-    merger.code(file);
-    Merged { changes: changes(local, merger.documents), ..merger.result }
+    merger.code();
+    // A new copy, such as a draft of the code that was not chosen, needs a first version.
+    let documents = versions::recorded(&merger.documents, salt);
+    Merged { changes: changes(local, documents), ..merger.result }
 }
 
-fn changes(old: &Documents, new: Documents) -> Vec<(String, Option<String>)> {
+fn changes(old: &Documents, new: Documents) -> Vec<Change> {
     let deleted = old.keys().filter(|key| !new.contains_key(*key));
     let mut changes: Vec<_> = deleted.map(|key| (key.clone(), None)).collect();
     let written = new.into_iter().filter(|(key, text)| old.get(key) != Some(text));
     changes.extend(written.map(|(key, text)| (key, Some(text))));
-    changes.sort_by_key(|(key, _)| !keys::is_copy(key));
+    // A history that is saved without its document would make the old value look like an edit.
+    changes.sort_by_key(|(key, _)| (!keys::is_copy(key), key.starts_with(keys::HISTORY)));
     changes
 }
 
+/// One item in both copies, with differing values.
+struct Pair<'a, T> {
+    /// The local history, which becomes that of the result.
+    history: &'a mut History,
+    file_history: &'a History,
+    /// The values as their histories record them.
+    values: [T; 2],
+    /// True if the file's value is empty where the local one is not.
+    is_erasure: bool,
+    difference: Difference,
+}
+
+/// The result of comparing a [`Pair`].
+#[derive(Clone, Copy)]
+struct Winner {
+    side: Side,
+    /// True if the user was asked, so that the other value is not simply outdated.
+    is_chosen: bool,
+}
+
 impl Merger<'_> {
-    fn ask(&mut self, values: &impl Serialize, suggested: Side, difference: Difference) -> Side {
-        let id = digest(values);
-        let side = self.choices.get(&id).copied().unwrap_or(suggested);
+    /// Decides between two values by their ancestry, or else asks. `item` tells apart the questions
+    /// about equal pairs of values.
+    fn decide<T: Serialize>(&mut self, item: &impl Serialize, pair: Pair<'_, T>) -> Winner {
+        let Pair { history, file_history, values, is_erasure, difference } = pair;
+        let id = digest(&(item, &values));
+        let side = match history.compare(file_history) {
+            Ancestry::Older => {
+                if !self.offer_to_restore(id, difference) {
+                    return Winner { side: Side::Local, is_chosen: false };
+                }
+                Side::File
+            }
+            Ancestry::Newer if !is_erasure => {
+                let earlier = std::mem::replace(history, file_history.clone());
+                history.inherit(&earlier);
+                if !self.result.updated.contains(&difference) {
+                    self.result.updated.push(difference);
+                }
+                return Winner { side: Side::File, is_chosen: false };
+            }
+            Ancestry::Newer | Ancestry::Concurrent => self.ask(id, difference),
+        };
+
+        // The choice descends from both versions, so no computer asks this question again.
+        let [chosen, _] = side.first(values);
+        history.succeed(file_history, &chosen, self.salt);
+        Winner { side, is_chosen: true }
+    }
+
+    fn ask(&mut self, id: u64, difference: Difference) -> Side {
+        let side = self.choices.get(&id).copied();
         if self.result.conflicts.iter().all(|conflict| conflict.id != id) {
             self.result.conflicts.push(Conflict { id, side, difference });
         }
-        side
+        side.unwrap_or(Side::Local)
     }
 
-    fn decisions(&mut self, key: &str, text: &str, file: &Documents) -> Option<()> {
-        let read = |text: &str| {
-            serde_json::from_str::<Vec<(String, String)>>(text).ok().map(Decisions::from_iter)
-        };
-        let local = read(self.documents.get(key).map_or("[]", String::as_str))?;
+    /// Returns true if the user has chosen the file's older version.
+    fn offer_to_restore(&mut self, id: u64, difference: Difference) -> bool {
+        let side = self.choices.get(&id).copied().unwrap_or(Side::Local);
+        if self.result.older.iter().all(|offer| offer.id != id) {
+            self.result.older.push(Conflict { id, side: Some(side), difference });
+        }
+        side == Side::File
+    }
+
+    fn decisions(&mut self, key: &str, text: &str, before_import: &Documents) -> Option<()> {
+        let stored = self.documents.get(key).map_or("[]", String::as_str);
+        let local = versions::read_decisions(stored)?;
+        let imported = versions::read_decisions(text)?;
         let mut merged = local.clone();
-        let imported = read(text)?;
-        self.result.disagreements.extend(merge_backup(&mut merged, &imported));
+        let differences = merge_backup(&mut merged, &imported, false, self.salt);
+        self.result.disagreements.extend(differences.conflicting);
+        if !differences.newer.is_empty() {
+            self.result.updated.push(Difference::Decisions(differences.newer));
+        }
+        if !differences.older.is_empty() {
+            let id = digest(&(key, Vec::from_iter(differences.older.iter().map(|it| &it.values))));
+            if self.offer_to_restore(id, Difference::Decisions(differences.older)) {
+                merged.clone_from(&local);
+                merge_backup(&mut merged, &imported, true, self.salt);
+            }
+        }
+
         // Only the gradebook can match these scores with decisions. A file that has decisions has
         // already converted its scores.
         if let Some(assignment) = key.strip_prefix(keys::SCORES)
             && let decisions = format!("{}{assignment}", keys::DECISIONS)
-            && self.local.contains_key(&decisions)
-            && !file.contains_key(&decisions)
+            && before_import.contains_key(&decisions)
+            && !self.file.contains_key(&decisions)
         {
             for (answer, score) in imported {
                 if merged.get(&answer) != local.get(&answer) {
@@ -179,16 +271,21 @@ impl Merger<'_> {
             }
         }
         if merged != local {
-            self.documents.insert(key.into(), serde_json::to_string(&Vec::from_iter(merged)).ok()?);
+            self.documents.insert(key.into(), versions::write_decisions(&merged));
         }
         Some(())
     }
 
     fn list(&mut self, key: &str, text: &str) -> Option<()> {
         let mut list: Vec<Value> = serde_json::from_str(text).ok()?;
-        let stored = self.documents.entry(key.into()).or_insert_with(|| text.into());
+        let stored = self.documents.entry(key.into()).or_insert_with(|| "[]".into());
         let local: Vec<Value> = serde_json::from_str(stored).ok()?;
         list.retain(|element| !local.contains(element));
+        if key.starts_with(keys::SOURCES) {
+            // The teacher may have removed one of them on purpose.
+            let names = list.iter().filter_map(|source| source[0].as_str());
+            self.result.added_sources.extend(names.map(str::to_owned));
+        }
         if !list.is_empty() {
             list.extend(local);
             *stored = serde_json::to_string(&list).ok()?;

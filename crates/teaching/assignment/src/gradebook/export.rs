@@ -8,12 +8,15 @@ use csv::QuoteStyle;
 use quorate_core::{Phrase, phrase, text, tr};
 
 use super::columns::{COMMENT_TITLES, Worksheet, find};
-use super::decisions::is_ignored;
+use super::decisions::{Decisions, column_key, is_ignored};
 use super::identity::unquote;
 use super::links::Work;
 use super::mark::is_free_text;
 use super::record::Record;
+use super::signs::Column;
+use super::stored::{SavedDecisions, history_key};
 use super::{Decision, Gradebook, Mark, MarkStatus, Row, RowStatus};
+use crate::history::{Histories, Salt};
 use crate::points::Points;
 use crate::table::{input_title, write_csv};
 
@@ -112,8 +115,10 @@ impl Gradebook {
         });
         let sources = student.map(|it| &it.source).into_iter().chain(entry.map(|it| &it.source));
         let columns = sources.flat_map(|it| &it.signs).map(|sign| sign.column.clone());
+        let ignored_columns = Vec::from_iter(columns.filter(|it| is_ignored(it, &self.decisions)));
         let record = Record {
-            ignored_columns: columns.filter(|it| is_ignored(it, &self.decisions)).collect(),
+            histories: self.histories(row, &ignored_columns),
+            ignored_columns,
             student: student
                 .filter(|it| it.is_listed() || entry.is_none())
                 .map(|it| it.source.clone()),
@@ -132,6 +137,24 @@ impl Gradebook {
         };
         let start = [link.cloned().unwrap_or_default(), final_grade(row)];
         [&start[..], &record.decisions, &[record.encode()]].concat()
+    }
+
+    /// Returns the histories of the decisions that a row's cells and record hold.
+    fn histories(&self, row: &Row, ignored_columns: &[Column]) -> Histories {
+        let scores = (0..self.items.len()).map(Decision::Score);
+        let decisions = scores.chain(DECISION_COLUMNS.map(|(decision, _)| decision));
+        let keys = decisions.flat_map(|decision| row.keys.of(decision));
+
+        let mut pairs = Decisions::new();
+        for key in keys.chain(ignored_columns.iter().map(column_key)) {
+            for key in [history_key(&key), key] {
+                pairs.extend(self.decisions.get(&key).map(|text| (key, text.clone())));
+            }
+        }
+        // The page records every change before it exports, but another caller may not have.
+        let mut saved = SavedDecisions::parse(&pairs);
+        saved.record(Salt::default());
+        saved.histories
     }
 
     /// Explains where the student lost points. The text is suitable for showing to the student.

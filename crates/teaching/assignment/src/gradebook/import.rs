@@ -9,6 +9,7 @@ use super::decisions::{Decision, DecisionKeys, Ruling};
 use super::export::DECISION_COLUMNS;
 use super::record::Record;
 use crate::error::{Error, excerpt};
+use crate::history::Histories;
 use crate::points::Points;
 use crate::submission::normalize_id;
 use crate::table::{TableRow, escape_formulas, fold_title, unescape_formulas};
@@ -205,21 +206,35 @@ impl ExportedColumns {
             let is_same_text = escape_formulas(&text) == escape_formulas(exported.trim());
             (!is_same_text && !is_same_number).then_some(text)
         };
-        record.ignored_columns.iter().for_each(|column| imported.decisions.ignore_column(column));
+        let histories = &record.histories;
+        for column in &record.ignored_columns {
+            imported.decisions.ignore_column(column, histories);
+        }
         // The decisions about a reassigned row must not stay with its former student.
         let is_reassigned = edit(self.decisions[0], record.decision(Decision::Student)).is_some();
         let student = record.keys.student.clone().filter(|_| !is_reassigned);
         let keys = &DecisionKeys { student, ..record.keys.clone() };
         for (item, (id, cell, decided)) in record.scores.iter().enumerate() {
             let edited = edit(self.scores.get(id).copied(), cell);
-            imported.decisions.add(keys, Decision::Score(item), decided, edited.as_deref());
+            imported.decisions.add(
+                keys,
+                histories,
+                Decision::Score(item),
+                decided,
+                edited.as_deref(),
+            );
         }
         for ((decision, _), column) in DECISION_COLUMNS.into_iter().zip(self.decisions) {
             let exported = record.decision(decision);
             let edited = edit(column, exported);
-            imported.decisions.add(keys, decision, exported, edited.as_deref());
+            imported.decisions.add(keys, histories, decision, exported, edited.as_deref());
             if let Some(student) = keys.student.clone().filter(|_| decision == Decision::Ruling) {
-                let attempt = Attempt { keys: keys.clone(), exported: exported.into(), edited };
+                let attempt = Attempt {
+                    keys: keys.clone(),
+                    histories: histories.clone(),
+                    exported: exported.into(),
+                    edited,
+                };
                 imported.attempts.entry(student).or_default().push(attempt);
             }
         }
@@ -237,7 +252,7 @@ impl ExportedColumns {
         }
         for grade in grades {
             let exported = record.decision(Decision::Total);
-            imported.decisions.add(keys, Decision::Total, exported, Some(&grade));
+            imported.decisions.add(keys, histories, Decision::Total, exported, Some(&grade));
         }
     }
 }
@@ -245,6 +260,7 @@ impl ExportedColumns {
 /// The ruling on one exported row.
 struct Attempt {
     keys: DecisionKeys,
+    histories: Histories,
     exported: String,
     edited: Option<String>,
 }
@@ -268,7 +284,8 @@ impl Import {
                 BTreeSet::from_iter(rows.iter().filter(is_accepted).map(|it| it.keys.entry));
             for row in rows.iter().filter(|it| it.edited.is_none() || is_accepted(it)) {
                 if accepted.iter().any(|entry| *entry != row.keys.entry) {
-                    self.decisions.add(&row.keys, Decision::Ruling, &row.exported, Some(ignore));
+                    let Attempt { keys, histories, exported, .. } = row;
+                    self.decisions.add(keys, histories, Decision::Ruling, exported, Some(ignore));
                 }
             }
         }

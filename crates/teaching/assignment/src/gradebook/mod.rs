@@ -56,7 +56,7 @@ use crate::student_copy::{Activity, Task};
 use crate::submission::Answer;
 use assemble::Assembler;
 use conflicts::ImportedDecisions;
-pub use conflicts::{Disagreement, merge_backup};
+pub use conflicts::{BackupDifferences, Disagreement, merge_backup};
 use copies::SimilarityIndex;
 use decisions::Rulings;
 pub use decisions::{Decision, Decisions, Ruling};
@@ -72,6 +72,7 @@ pub use preview::{Change, ChangedField, ExportPreview};
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
 use score::{ScoredAnswer, Scorer};
 pub use signs::Column;
+pub use stored::record_decisions;
 pub use unassigned::{Transfer, transfers};
 
 /// The scores of a class. Call [`Self::step`] until it returns false. Then run each job in

@@ -12,6 +12,7 @@ use super::entry::Source;
 use super::export::DECISION_COLUMNS;
 use super::lms::LmsEntry;
 use super::signs::Column;
+use crate::history::Histories;
 use crate::table::TableRow;
 use crate::token::to_json;
 
@@ -40,6 +41,9 @@ pub(super) struct Record {
     /// The columns whose signs of work in this row the teacher has ignored.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     pub(super) ignored_columns: Vec<Column>,
+    /// The history of each decision in this row, by its key. Release 1.7 did not record it.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    pub(super) histories: Histories,
 }
 
 impl Record {

@@ -11,6 +11,7 @@ use super::lms::{GradeColumn, is_points};
 use super::stored::alternatives;
 use super::{Decision, Decisions, Flag, FlagKind, Gradebook, MarkStatus, Row, Ruling};
 use crate::error::excerpt;
+use crate::history::{Histories, Salt};
 use crate::points::Points;
 use crate::table::fold_title;
 
@@ -23,8 +24,8 @@ impl Gradebook {
 
     /// Updates saved decisions with those in the imported files. Each is applied only once, so that
     /// the teacher can change it afterward.
-    pub fn apply_imported(&self, saved: &mut Decisions) {
-        self.imported_decisions.apply(saved);
+    pub fn apply_imported(&self, saved: &mut Decisions, salt: Salt) {
+        self.imported_decisions.apply(saved, salt);
     }
 
     /// Records a decision, and returns the changes to store for [`Self::restore`]. Invalid text
@@ -210,7 +211,7 @@ impl Gradebook {
             let Some(item) = self.item_in_title(id) else { continue };
             let is_text = self.scored(index).get(item).is_some_and(|it| it.mark.text.is_some());
             if is_text && self.decision(index, Decision::Score(item)).is_none() {
-                imported.add(&row.keys, Decision::Score(item), score, None);
+                imported.add(&row.keys, &Histories::new(), Decision::Score(item), score, None);
             }
         }
         self.decisions.extend(imported.merge());

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::decisions::{Decisions, Ruling};
+use crate::history::{Histories, Salt};
 use crate::points::Points;
 
 const CONFLICT: &str = "[conflict] ";
@@ -12,6 +13,8 @@ const WITHDRAWN: &str = "—";
 /// The key prefixes of [`SavedDecisions::imported`] and [`SavedDecisions::rejected`].
 const IMPORTED: &str = "imported ";
 const REJECTED: &str = "backup ";
+/// The key prefix of [`SavedDecisions::histories`]. Release 1.7 ignores such a pair in a backup.
+const HISTORY: &str = "backup history ";
 
 /// The state of one decision.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -121,13 +124,26 @@ impl<'a> Subject<'a> {
     }
 }
 
+/// The key of the pair that holds a decision's history.
+pub(super) fn history_key(key: &str) -> String {
+    format!("{HISTORY}{key}")
+}
+
+/// Starts a new version of each decision that has changed. Call it before exporting a gradebook.
+pub fn record_decisions(pairs: &mut Decisions, salt: Salt) {
+    let mut saved = SavedDecisions::parse(pairs);
+    saved.record(salt);
+    *pairs = saved.into_pairs();
+}
+
 /// The stored decisions about one assignment. Each map is indexed by the decision's key.
 #[derive(Default)]
 pub(super) struct SavedDecisions {
     pub(super) values: BTreeMap<String, Decided>,
-    /// What the spreadsheets said when they were last applied.
+    pub(super) histories: Histories,
+    /// What the spreadsheets said when release 1.7 last applied them.
     pub(super) imported: BTreeMap<String, Decided>,
-    /// The hash of the last differing value in a backup.
+    /// The hash of the last differing value that release 1.7 found in a backup.
     pub(super) rejected: BTreeMap<String, String>,
 }
 
@@ -135,7 +151,10 @@ impl SavedDecisions {
     pub(super) fn parse(pairs: &Decisions) -> Self {
         let mut saved = Self::default();
         for (key, text) in pairs {
-            if let Some(key) = key.strip_prefix(REJECTED) {
+            if let Some(key) = key.strip_prefix(HISTORY) {
+                // Without a readable history, a differing value counts as a concurrent edit.
+                saved.histories.extend(serde_json::from_str(text).map(|it| (key.to_owned(), it)));
+            } else if let Some(key) = key.strip_prefix(REJECTED) {
                 saved.rejected.insert(key.to_owned(), text.clone());
             } else if let Some(key) = key.strip_prefix(IMPORTED) {
                 saved.imported.insert(key.to_owned(), Decided::parse(text));
@@ -146,8 +165,18 @@ impl SavedDecisions {
         saved
     }
 
+    /// Starts a new version of each decision that has changed.
+    pub(super) fn record(&mut self, salt: Salt) {
+        for (key, value) in &self.values {
+            self.histories.entry(key.clone()).or_default().record(&value.meaning(), salt);
+        }
+    }
+
     pub(super) fn into_pairs(self) -> Decisions {
         let mut pairs = Decisions::new();
+        for (key, history) in self.histories {
+            pairs.insert(history_key(&key), serde_json::to_string(&history).unwrap_or_default());
+        }
         for (key, value) in self.values {
             pairs.insert(key, value.text());
         }

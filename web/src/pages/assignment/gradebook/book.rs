@@ -7,7 +7,7 @@ use std::rc::Rc;
 use quorate_assignment::backup::keys::{DECISIONS, PENDING_SCORE, SCORES};
 use quorate_assignment::{
     Decision, Decisions, Error, Gradebook, Input, InputRole, LabJob, LabResult,
-    PublishedAssignment, Row, merge_backup,
+    PublishedAssignment, Row, merge_backup, record_decisions,
 };
 use quorate_core::Language;
 use yew::platform::spawn_local;
@@ -17,7 +17,7 @@ use super::inputs::{Sources, storage_key};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::publishing::TimeSlicer;
 use crate::pages::assignment::store::{StorageSlot, fingerprint, notify};
-use crate::platform::browser::remove_from_storage;
+use crate::platform::browser::{random_seed, remove_from_storage};
 
 /// Pairs of a key and the text that the teacher entered. A later pair overrides an earlier one.
 type Pairs = Vec<(String, String)>;
@@ -53,7 +53,7 @@ pub(super) fn clear(assignment_key: &str) {
 /// Returns the saved decisions, updated with those in imported files.
 fn merge_imported(slot: &StorageSlot<Pairs>, gradebook: &Gradebook) -> Decisions {
     let mut decisions = load(slot);
-    gradebook.apply_imported(&mut decisions);
+    gradebook.apply_imported(&mut decisions, random_seed());
     if decisions != load(slot) {
         slot.set(decisions.clone().into_iter().collect());
     }
@@ -106,7 +106,10 @@ impl GradebookHandle {
         let mut stored = load(&self.decisions);
         let unsaved = self.decisions.restored();
         if !unsaved.is_saved() {
-            merge_backup(&mut stored, &load(&unsaved));
+            // Both tabs may have edited the same version, so each edit needs its own.
+            let mut edits = load(&unsaved);
+            record_decisions(&mut edits, random_seed());
+            merge_backup(&mut stored, &edits, false, random_seed());
             unsaved.remove();
             self.decisions.set(stored.clone().into_iter().collect());
         }
@@ -119,6 +122,16 @@ impl GradebookHandle {
         self.gradebook.borrow_mut().restore(withdrawn.chain(stored).collect());
         while self.gradebook.borrow_mut().step() {}
         notify();
+    }
+
+    /// Starts a new version of each changed decision, which a spreadsheet's records then name.
+    pub(super) fn record_versions(&self) {
+        let mut decisions = load(&self.decisions);
+        record_decisions(&mut decisions, random_seed());
+        if decisions != load(&self.decisions) {
+            self.decisions.set(decisions.into_iter().collect());
+            self.catch_up();
+        }
     }
 
     fn save(&self, changes: Decisions) {
@@ -196,7 +209,7 @@ impl GradebookHandle {
         }
         if !decisions.is_empty() {
             decisions.extend(load(&self.decisions));
-            merge_backup(&mut decisions, &imported);
+            merge_backup(&mut decisions, &imported, false, random_seed());
             gradebook.restore(decisions.clone());
             while gradebook.step() {}
             self.decisions.set(decisions.into_iter().collect());

@@ -24,6 +24,9 @@ const fn label(format: CsvFormat) -> &'static Phrase<0> {
 fn download(book: &GradebookHandle, format: CsvFormat) {
     // A tab that was suspended may have missed the `storage` event.
     book.catch_up();
+    if format == CsvFormat::Full {
+        book.record_versions();
+    }
     let gradebook = book.read();
     let suffix = match format {
         CsvFormat::Full => "grades.csv",

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use quorate_assignment::backup::keys::SOURCES;
 use quorate_assignment::{Assignment, Document, FileContent, Transfer, is_hidden_file, transfers};
 use quorate_core::{Language, text, tr};
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
@@ -40,7 +41,7 @@ fn assignment_storage_key(assignment: &Assignment) -> String {
 /// Returns the storage slot for an assignment's inputs, or for those added while none is open.
 pub(super) fn slot(assignment: Option<&Assignment>) -> StorageSlot<Sources> {
     let key = assignment.map_or_else(|| "waiting".to_owned(), assignment_storage_key);
-    StorageSlot::new(format!("quorate-submissions-v1:{key}"))
+    StorageSlot::new(format!("{SOURCES}{key}"))
 }
 
 /// Gives an assignment its share of the inputs that were added while none was open.

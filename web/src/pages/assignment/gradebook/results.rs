@@ -44,7 +44,7 @@ impl Filter {
         match self {
             Self::All => phrase!("All"),
             Self::NeedsScoring => phrase!("Needs scoring"),
-            Self::Incomplete => phrase!("Missing work"),
+            Self::Incomplete => phrase!("Incomplete" as submission),
             Self::Flagged => phrase!("Flagged"),
             Self::Rejected => phrase!("Rejected"),
             Self::Superseded => phrase!("Superseded or ignored"),

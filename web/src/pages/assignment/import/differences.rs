@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use quorate_assignment::backup::{Difference, StepCode, keys};
-use quorate_assignment::{Answer, Assignment, Progress, Response, StudentCopy, Task};
-use quorate_core::{Language, tr};
+use quorate_assignment::backup::{Difference, StepCode};
+use quorate_assignment::{
+    Answer, Assignment, Content, Disagreement, Item, Progress, Response, StudentCopy, Task,
+};
+use quorate_core::{Language, text, tr};
 use yew::{Html, html};
 
 use crate::pages::assignment::view::points_label;
@@ -37,25 +39,29 @@ pub(super) fn describe(difference: &Difference, language: Language) -> (String, 
         Difference::Answer(copy, id, answers) => {
             let tasks = tasks(copy, language);
             let task = tasks.iter().find(|task| task.id == *id);
-            (
-                heading(&copy.title, &item_name(copy, &tasks, id, language)),
-                compare(answers, |own, other| answer_lines(own, other, task, language)),
-            )
+            let mut versions =
+                compare(answers, |own, other| answer_lines(own, other, task, language));
+            for lines in versions.iter_mut().filter(|lines| lines.is_empty()) {
+                lines.push(tr!(language, "No answer").into());
+            }
+            (heading(&copy.title, &item_name(copy, &tasks, id, language)), versions)
         }
         Difference::Code(step, code) => (
             labs::title(step, language),
             compare(code, |own, other| code_lines(own, other, language)),
         ),
-        Difference::Definition(key, versions) => {
-            let page = match key.as_str() {
-                keys::GRADED => tr!(language, "Gradebook"),
-                _ => tr!(language, "Create an assignment"),
-            };
-            (
-                heading(&versions[0].title, page),
-                compare(versions, |own, other| definition_lines(own, other, language)),
-            )
-        }
+        Difference::Draft(number, code) => (
+            text!("Draft {number}", number = *number).render(language),
+            compare(code, |own, other| differing_lines(own, other)),
+        ),
+        Difference::Definition(versions) => (
+            heading(&versions[0].title, tr!(language, "Assignment definition")),
+            compare(versions, |own, other| definition_lines(own, other, language)),
+        ),
+        Difference::Decisions(decisions) => (
+            tr!(language, "Grading decisions").to_owned(),
+            [0, 1].map(|side| decision_lines(decisions, side)),
+        ),
     }
 }
 
@@ -68,13 +74,15 @@ pub(super) fn consequence(difference: &Difference, language: Language) -> &'stat
              student ID, name and answers for this assignment, and its completion of the \
              assignment's lessons. The lab code that you do not choose is kept as a draft."
         ),
-        Difference::Name(..) | Difference::Answer(..) => {
+        Difference::Name(..) | Difference::Answer(..) | Difference::Decisions(_) => {
             tr!(language, "Choosing the file deletes the version in this browser.")
         }
         Difference::Version(_) => {
             tr!(language, "Choose the version that your teacher shared last.")
         }
-        Difference::Code(..) => tr!(language, "The other code is kept as a draft."),
+        Difference::Code(..) | Difference::Draft(..) => {
+            tr!(language, "The other code is kept as a draft.")
+        }
         Difference::Definition(..) => {
             tr!(language, "The other version is kept under “Stored assignments”.")
         }
@@ -121,8 +129,33 @@ pub(in crate::pages::assignment) fn version_lines(
     let tasks = tasks(own, language);
     let mut lines = vec![format!("{} · {}", own.title, points_label(own.total(), language))];
     lines.extend(differing_lines(&own.instructions, &other.instructions));
-    lines.extend(own.items_not_in(other).iter().map(|id| item_name(own, &tasks, id, language)));
+    let other_tasks = self::tasks(other, language);
+    for id in own.items_not_in(other) {
+        lines.push(item_name(own, &tasks, id, language));
+        let [own, other] = [&tasks, &other_tasks].map(|tasks| {
+            tasks.iter().find(|task| task.id == id).map(|task| task_text(task, language))
+        });
+        match (own, other) {
+            // An answer key, a run or an option has changed.
+            (Some(own), Some(other)) if own == other => {
+                lines.push(tr!(language, "Only settings that are not shown here differ.").into());
+            }
+            (Some(own), Some(other)) => lines.extend(differing_lines(&own, &other)),
+            _ => {}
+        }
+    }
     lines
+}
+
+/// Everything that a student reads in a task.
+fn task_text(task: &Task, language: Language) -> String {
+    let points = points_label(task.points, language);
+    let mut lines = vec![&*task.section, &task.title, &task.text, &points];
+    for entry in &task.questions {
+        lines.extend([&*entry.question.text, &entry.question.unit]);
+        lines.extend(entry.question.choices.iter().map(String::as_str));
+    }
+    lines.join("\n")
 }
 
 /// Lists the lines of a definition that `other` lacks.
@@ -133,8 +166,44 @@ pub(in crate::pages::assignment) fn definition_lines(
 ) -> Vec<String> {
     let total = points_label(own.items.iter().map(|item| item.points).sum(), language);
     let mut lines = vec![format!("{} · {total}", own.title)];
-    lines.extend(differing_lines(&own.to_file(), &other.to_file()));
+    let with_items =
+        |items: Vec<Item>, whole: &Assignment| Assignment { items, ..whole.clone() }.to_file();
+    lines.extend(differing_lines(&with_items(Vec::new(), own), &with_items(Vec::new(), other)));
+
+    // A line such as `answer = 3` means nothing without its question.
+    let is_reordered = own.items != other.items
+        && own.items.len() == other.items.len()
+        && own.items.iter().all(|item| other.items.contains(item));
+    for (index, item) in own.items.iter().enumerate() {
+        let is_unchanged =
+            if is_reordered { other.items[index] == *item } else { other.items.contains(item) };
+        if is_unchanged {
+            continue;
+        }
+        let name = match &item.content {
+            Content::Question(question, _) => &question.text,
+            _ if !item.title.is_empty() => &item.title,
+            Content::Lesson { source } | Content::Exercise { source, .. } => source,
+            Content::Lab { name, .. } => name,
+        };
+        lines.push(format!("{}. {}", index + 1, shorten(name)));
+        if let Some(counterpart) = other.items.iter().find(|it| it.id == item.id) {
+            let [own, other] = [item, counterpart].map(|it| with_items(vec![it.clone()], own));
+            lines.extend(differing_lines(&own, &other));
+        }
+    }
     lines
+}
+
+/// Lists the students' decisions on one side. The others have no name that a reader would know.
+fn decision_lines(decisions: &[Disagreement], side: usize) -> Vec<String> {
+    let has_students = decisions.iter().any(|decision| decision.student.is_some());
+    let lines = decisions.iter().filter_map(|Disagreement { student, values }| match student {
+        Some(student) => Some(format!("{student}: {}", values[side])),
+        None if has_students => None,
+        None => Some(values[side].clone()),
+    });
+    lines.collect()
 }
 
 fn code_lines(own: &StepCode, other: &StepCode, language: Language) -> Vec<String> {

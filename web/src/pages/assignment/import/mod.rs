@@ -1,15 +1,18 @@
 //! Imports a backup or a progress file. The rules are in [`quorate_assignment::backup`].
 
 mod differences;
+mod marks;
 mod report;
 
 use std::rc::Rc;
 
 use quorate_assignment::backup::{
-    Choices, Conflict, Difference, Documents, Merged, Side, keys, merge,
+    self, Choices, Conflict, Difference, Documents, Merged, Side, keys, merge,
 };
 use quorate_core::{Language, phrase, tr};
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state};
+use yew::{
+    Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq,
+};
 
 use super::lessons;
 use super::store::fingerprint;
@@ -19,6 +22,7 @@ use crate::simulator::lesson::{backup_documents, import_achievements};
 use crate::state::{AppAction, use_app};
 use crate::widgets::Dialog;
 pub(super) use differences::{definition_lines, excerpt, version_lines};
+use marks::marked_excerpts;
 pub(super) use report::Report;
 
 /// Imports the backup in the app's state, on any page.
@@ -46,7 +50,8 @@ fn BackupImport(props: &BackupImportProps) -> Html {
     let ondone = outcome.setter().to_callback().reform(move |report: Report| {
         let mut text = text.to_string();
         for conflict in &report.merged.conflicts {
-            if let (Difference::Student(work), Side::Local) = (&conflict.difference, conflict.side)
+            if let (Difference::Student(work), Some(Side::Local)) =
+                (&conflict.difference, conflict.side)
             {
                 text = lessons::omit_from_backup(&text, &work[0]);
             }
@@ -85,14 +90,16 @@ pub(super) fn Import(props: &ImportProps) -> Html {
     let language = use_app().language();
     let choices = use_state(Choices::new);
     let conflicts = plan(&props.file, &choices).conflicts;
-    let shown: Choices = conflicts.iter().map(|conflict| (conflict.id, conflict.side)).collect();
+    let shown = Choices::from_iter(conflicts.iter().filter_map(|it| Some((it.id, it.side?))));
+    let is_complete = shown.len() == conflicts.len();
+    let is_reminding = use_state_eq(|| false);
     let confirm = {
         let (file, ondone, choices) = (props.file.clone(), props.ondone.clone(), choices.setter());
         move || {
             let merged = plan(&file, &shown);
             // Another tab may have written something that the dialog has not shown yet.
             if merged.conflicts.iter().all(|conflict| shown.contains_key(&conflict.id)) {
-                ondone.emit(apply(merged));
+                ondone.emit(apply(&file, merged));
             } else {
                 choices.set(shown.clone());
             }
@@ -115,6 +122,8 @@ pub(super) fn Import(props: &ImportProps) -> Html {
         choices.set(changed);
     });
     let cancel = props.oncancel.clone();
+    let remind = is_reminding.setter();
+    let confirm = move || if is_complete { confirm() } else { remind.set(true) };
     html! {
         <Dialog title={tr!(language, "Choose what to keep")} onclose={props.oncancel.clone()}>
             <p>
@@ -125,6 +134,9 @@ pub(super) fn Import(props: &ImportProps) -> Html {
                 ) }
             </p>
             { for conflicts.iter().map(|conflict| question(conflict, &choose, language)) }
+            if *is_reminding && !is_complete {
+                { alert(Some(tr!(language, "Choose a version of each item."))) }
+            }
             <div class="buttons">
                 { button("is-primary", tr!(language, "Import with these choices"), confirm) }
                 { button("", tr!(language, "Cancel"), move || cancel.emit(())) }
@@ -138,34 +150,47 @@ fn is_merged(key: &str) -> bool {
 }
 
 fn plan(file: &Documents, choices: &Choices) -> Merged {
-    merge(&work_storage::read_all(is_merged), file, choices)
+    merge(&work_storage::read_all(is_merged), file, choices, browser::random_seed())
 }
 
-fn apply(merged: Merged) -> Report {
+/// Starts a new version of each item that has changed. Every export must do this first.
+pub(crate) fn record_versions() {
+    let documents = work_storage::read_all(is_merged);
+    for (key, text) in backup::record_versions(&documents, browser::random_seed()) {
+        // After a reload, the history of unsaved code would make the saved code look like an edit.
+        if key.strip_prefix(keys::HISTORY).is_none_or(work_storage::is_saved) {
+            work_storage::write(&key, text.as_deref());
+        }
+    }
+}
+
+fn apply(file: &Rc<Documents>, merged: Merged) -> Report {
     work_storage::write_all(&merged.changes);
     for conflict in &merged.conflicts {
-        if let (Difference::Student(work), Side::File) = (&conflict.difference, conflict.side) {
+        if let (Difference::Student(work), Some(Side::File)) = (&conflict.difference, conflict.side)
+        {
             lessons::forget_unfinished(&work[1]);
         }
     }
     // An open editor, assignment or gradebook must react as it does to another tab's changes.
     browser::dispatch_window_event("storage");
-    Report { merged, is_saved: !work_storage::has_unsaved(is_merged) }
+    Report { file: file.clone(), merged, is_saved: !work_storage::has_unsaved(is_merged) }
 }
 
 fn question(conflict: &Conflict, choose: &Callback<(u64, Side)>, language: Language) -> Html {
     let (title, versions) = differences::describe(&conflict.difference, language);
     let id = conflict.id;
     let sides = [(Side::Local, phrase!("In this browser")), (Side::File, phrase!("In the file"))];
-    let options = sides.into_iter().zip(versions).map(|((side, label), version)| {
-        html! {
-            <label class="switch">
-                <input type="radio" name={id.to_string()} checked={conflict.side == side}
-                    onchange={choose.reform(move |_| (id, side))} />
-                <span><b>{ label.as_str(language) }</b>{ " " }{ excerpt(&version) }</span>
-            </label>
-        }
-    });
+    let options =
+        sides.into_iter().zip(marked_excerpts(&versions)).map(|((side, label), version)| {
+            html! {
+                <label class="switch">
+                    <input type="radio" name={id.to_string()} checked={conflict.side == Some(side)}
+                        onchange={choose.reform(move |_| (id, side))} />
+                    <span><b>{ label.as_str(language) }</b>{ " " }{ version }</span>
+                </label>
+            }
+        });
     html! {
         <fieldset key={id} class="import-choice stack is-compact">
             <legend>{ title }</legend>
@@ -175,24 +200,56 @@ fn question(conflict: &Conflict, choose: &Callback<(u64, Side)>, language: Langu
     }
 }
 
+/// The occasion for switching to another version of an assignment.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Switch {
+    /// A teacher opens another definition.
+    Definition,
+    /// A student compares the current version with one that it has replaced.
+    Back,
+}
+
 /// Asks whether to switch from the first version of an assignment to the second.
 pub(super) fn switch_dialog(
-    [stored, new]: &[Vec<String>; 2],
-    note: &str,
+    switch: Switch,
+    versions: &[Vec<String>; 2],
     onanswer: &Callback<bool>,
     language: Language,
 ) -> Html {
-    let (confirm, cancel) = (onanswer.clone(), onanswer.clone());
+    let [title, stored_label, new_label, note, action] = match switch {
+        Switch::Definition => [
+            tr!(language, "Switch to another version?"),
+            tr!(language, "In this browser"),
+            tr!(language, "The version to open"),
+            tr!(language, "The other version is kept under “Stored assignments”."),
+            tr!(language, "Switch version"),
+        ],
+        Switch::Back => [
+            tr!(language, "Compare versions"),
+            tr!(language, "Current version"),
+            tr!(language, "Previous version"),
+            tr!(language, "Go back only if your teacher shared the previous version last."),
+            tr!(language, "Go back to the previous version"),
+        ],
+    };
+    let [stored, new] = marked_excerpts(versions);
+    let [confirm, cancel] = [true, false].map(|answer| onanswer.reform(move |()| answer));
     html! {
-        <Dialog title={tr!(language, "Switch to another version?")}
-            onclose={onanswer.reform(|()| false)}>
-            <p><b>{ tr!(language, "In this browser") }</b>{ excerpt(stored) }</p>
-            <p><b>{ tr!(language, "The version to open") }</b>{ excerpt(new) }</p>
+        <Dialog {title} onclose={cancel.clone()}>
+            <p><b>{ stored_label }</b>{ stored }</p>
+            <p><b>{ new_label }</b>{ new }</p>
             <p>{ note }</p>
             <div class="buttons">
-                { button("is-primary", tr!(language, "Switch version"),
-                    move || confirm.emit(true)) }
-                { button("", tr!(language, "Cancel"), move || cancel.emit(false)) }
+                // The current version is nearly always the teacher's correction.
+                if switch == Switch::Back {
+                    { button("is-primary", tr!(language, "Keep the current version"),
+                        { let cancel = cancel.clone(); move || cancel.emit(()) }) }
+                }
+                { button(if switch == Switch::Back { "" } else { "is-primary" }, action,
+                    move || confirm.emit(())) }
+                if switch == Switch::Definition {
+                    { button("", tr!(language, "Cancel"), move || cancel.emit(())) }
+                }
             </div>
         </Dialog>
     }

@@ -1,16 +1,21 @@
-//! Tells the user what an import set aside, and what is left to decide.
+//! Tells the user what an import updated or set aside, and what is left to decide or restore.
 
-use quorate_assignment::backup::{Merged, keys};
+use std::rc::Rc;
+
+use quorate_assignment::backup::{Choices, Difference, Documents, Merged, Side, keys};
 use quorate_core::{Language, text, tr};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, Properties, component, html, use_state};
 
+use super::differences::describe;
+use super::{apply, plan, question};
 use crate::pages::assignment::labs;
-use crate::pages::assignment::view::{alert, warning};
-use crate::state::{AssignmentPage, EditorPage};
+use crate::pages::assignment::view::{alert, button, warning};
+use crate::state::{AssignmentPage, EditorPage, use_app};
 
 /// The outcome of an import.
 #[derive(Clone, PartialEq)]
 pub(in crate::pages::assignment) struct Report {
+    pub(super) file: Rc<Documents>,
     pub(super) merged: Merged,
     /// False if some documents are only in memory.
     pub(in crate::pages::assignment) is_saved: bool,
@@ -19,7 +24,8 @@ pub(in crate::pages::assignment) struct Report {
 impl Report {
     pub(super) fn new_documents(&self) -> usize {
         let changes = self.merged.changes.iter();
-        changes.filter(|(key, text)| text.is_some() && keys::is_document(key)).count()
+        let is_content = |key: &str| keys::is_document(key) && !key.starts_with(keys::HISTORY);
+        changes.filter(|(key, text)| text.is_some() && is_content(key)).count()
     }
 
     /// `onleave` is called when the user follows a link.
@@ -32,13 +38,32 @@ impl Report {
         let link = |href: String, label: &str| {
             html! { <a {href} onclick={onleave.reform(|_| ())}>{ label }</a> }
         };
+        let draft_link = |number: u32| {
+            link(EditorPage::Draft(number).fragment(), &text!("Draft {number}").render(language))
+        };
+        let updated = self.merged.updated.iter().map(|difference| {
+            let (title, [_, lines]) = describe(difference, language);
+            let name = match difference {
+                Difference::Draft(number, _) => draft_link(*number),
+                Difference::Decisions(_) => format!("{title} ({})", lines.join(", ")).into(),
+                _ => title.into(),
+            };
+            html! { <p class="user-text">{ tr!(language, "Updated from the file: ") }{ name }</p> }
+        });
+        let added_drafts = self.merged.added_drafts.iter().map(|number| {
+            html! { <p>{ tr!(language, "Added as a separate draft: ") }{ draft_link(*number) }</p> }
+        });
+        let sources = self.merged.added_sources.iter().map(|name| match name.as_str() {
+            "" => tr!(language, "Pasted text"),
+            name => name,
+        });
+        let sources = Vec::from_iter(sources).join(tr!(language, ", "));
         let drafts = drafts.iter().map(|&(ref step, number)| {
             let step = labs::title(step, language);
-            let label = text!("Draft {number}").render(language);
             html! {
                 <p>
                     { tr!(language, "The other code for “{step}” was kept: ") }
-                    { link(EditorPage::Draft(number).fragment(), &label) }
+                    { draft_link(number) }
                 </p>
             }
         });
@@ -73,7 +98,12 @@ impl Report {
                         entries = unreadable.join(", "),
                     ))) }
                 }
+                { for updated }
+                { for added_drafts }
                 { for drafts }
+                if !sources.is_empty() {
+                    <p class="user-text">{ tr!(language, "Added to the gradebook: {sources}") }</p>
+                }
                 { for shelved }
                 if !disagreements.is_empty() {
                     { warning(tr!(
@@ -87,7 +117,71 @@ impl Report {
                             tr!(language, "Open the gradebook")) }
                     </p>
                 }
+                if !self.merged.older.is_empty() {
+                    <OlderVersions report={self.clone()} onleave={onleave.clone()} />
+                }
             </>
         }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OlderVersionsProps {
+    report: Report,
+    onleave: Callback<()>,
+}
+
+/// Says that the file has outdated versions, and lets the user restore them to undo a mistake.
+#[component]
+fn OlderVersions(props: &OlderVersionsProps) -> Html {
+    let language = use_app().language();
+    let choices = use_state(Choices::new);
+    let restored = use_state(|| None::<Report>);
+    if let Some(report) = &*restored {
+        return html! {
+            <>
+                <p role="status">{ tr!(language, "The chosen versions were restored.") }</p>
+                { report.view(&props.onleave, language) }
+            </>
+        };
+    }
+
+    let Report { file, merged, .. } = &props.report;
+    let chosen = choices.clone();
+    let choose = Callback::from(move |(id, side)| {
+        let mut changed = (*chosen).clone();
+        changed.insert(id, side);
+        chosen.set(changed);
+    });
+    let questions = merged.older.iter().cloned().map(|mut offer| {
+        offer.side = choices.get(&offer.id).copied().or(offer.side);
+        question(&offer, &choose, language)
+    });
+
+    let file = file.clone();
+    let chosen = (*choices).clone();
+    let set_restored = restored.setter();
+    let restore = move || {
+        let mut report = apply(&file, plan(&file, &chosen));
+        report.merged.older.clear();
+        set_restored.set(Some(report));
+    };
+    let count = merged.older.len();
+    html! {
+        <details class="stack is-compact">
+            <summary>
+                { tr!(
+                    language,
+                    "{count} item is older in the file, and was not changed. Restore…"
+                        | "{count} items are older in the file, and were not changed. Restore…",
+                ) }
+            </summary>
+            { for questions }
+            if choices.values().any(|side| *side == Side::File) {
+                <div class="buttons">
+                    { button("is-primary", tr!(language, "Restore the chosen versions"), restore) }
+                </div>
+            }
+        </details>
     }
 }

@@ -56,11 +56,10 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
         }
     });
     let close = set_state.reform(|()| State::Idle);
-    let slot = work.slot();
+    let saved = work.clone();
     let save = move || {
-        if let Some(progress) = slot.get() {
-            let name = file_name(&progress.copy.title, "in-progress.txt");
-            save_file(&name, "text/plain", &progress.write());
+        if let Some((progress, file)) = saved.slot().get().zip(saved.progress_file()) {
+            save_file(&file_name(&progress.copy.title, "in-progress.txt"), "text/plain", &file);
         }
     };
     let reset = set_state.reform(|()| State::ConfirmReset);
@@ -100,8 +99,11 @@ fn read(work: &SavedWork, text: &str, language: Language) -> Result<Option<Progr
     let imported = match Document::detect(text) {
         _ if is_progress_text(text) => return Ok(None),
         Some(Document::Progress) => Progress::read(text),
-        Some(Document::Submission) => Submission::read(text)
-            .map(|submission| Progress { submission, ..Progress::new(local.copy.clone()) }),
+        Some(Document::Submission) => Submission::read(text).map(|submission| {
+            let mut progress = Progress::new(local.copy.clone());
+            progress.submission = submission;
+            progress
+        }),
         _ => return Ok(None),
     };
     let mut imported = imported.map_err(|error| error.render(language))?;
@@ -130,8 +132,7 @@ fn finish(work: &SavedWork, file: &Rc<Documents>, set_state: &Callback<State>) -
 fn reset(work: &SavedWork) {
     work.slot().restored().remove();
     work.slot().update(|progress| {
-        progress.submission = Submission::new(&progress.copy);
-        progress.changed_items.clear();
+        progress.start_over();
         for (_, step) in progress.copy.labs() {
             drafts::delete_step(step);
         }
@@ -176,13 +177,6 @@ fn reset_dialog(work: &SavedWork, onclose: Callback<()>, language: Language) -> 
                         language,
                         "Your drafts and your code for other steps stay, and the next person can \
                          see them. To remove them too, clear this site's data in the browser.",
-                    ) }
-                </p>
-                <p>
-                    { tr!(
-                        language,
-                        "A progress file has only the code that you would submit. To keep all of \
-                         your code, choose “Export progress” first.",
                     ) }
                 </p>
             }

@@ -5,7 +5,7 @@ use quorate_core::tr;
 use yew::{Html, Properties, component, html, use_state_eq};
 
 use super::SavedWork;
-use crate::pages::assignment::import::{switch_dialog, version_lines};
+use crate::pages::assignment::import::{Switch, switch_dialog, version_lines};
 use crate::pages::assignment::view::button;
 use crate::state::use_app;
 
@@ -53,9 +53,9 @@ pub(super) fn VersionNotice(props: &VersionNoticeProps) -> Html {
             </p>
             if *is_asking {
                 { switch_dialog(
+                    Switch::Back,
                     &[version_lines(current, other, language),
                         version_lines(other, current, language)],
-                    tr!(language, "Choose the version that your teacher shared last."),
                     &onanswer,
                     language,
                 ) }

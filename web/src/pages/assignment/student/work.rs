@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::backup::Documents;
-use quorate_assignment::backup::keys::WORK;
+use quorate_assignment::backup::keys::{WORK, is_document};
+use quorate_assignment::backup::{Documents, progress_file};
 use quorate_assignment::{Answer, Progress, StudentCopy};
 use quorate_core::Language;
 
 use crate::navigation::{ITEM_PARAMETER, assignment_item, oversized_script};
 use crate::pages::assignment::store::StorageSlot;
-use crate::pages::assignment::{CATALOG, labs, lessons};
-use crate::platform::browser;
+use crate::pages::assignment::{CATALOG, labs, lessons, record_versions};
+use crate::platform::browser::{self, work_storage};
 use crate::state::{AppAction, Dispatcher, Route};
 
 /// The storage key suffix that separates a teacher's preview from student work in the same browser.
@@ -48,6 +48,12 @@ impl SavedWork {
     /// Returns the documents to import in order to merge `progress` into this work.
     pub(super) fn as_file(&self, progress: &Progress) -> Rc<Documents> {
         Rc::new(Documents::from([(format!("{WORK}{}", self.key), progress.write())]))
+    }
+
+    /// Returns the content of a progress file for this work.
+    pub(super) fn progress_file(&self) -> Option<String> {
+        record_versions();
+        progress_file(&work_storage::read_all(is_document), &format!("{WORK}{}", self.key))
     }
 
     /// Initializes the saved progress, or migrates it to this version of the assignment. Returns
