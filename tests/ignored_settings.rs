@@ -1,8 +1,8 @@
-//! Checks what Quorate says about the settings that a run ignores.
+//! Checks what Quorate says about the settings and actions that a run ignores.
 
 use std::collections::BTreeSet;
 
-use quorate_catalog::{PROTOCOLS, ignored_parameter_reason};
+use quorate_catalog::{PROTOCOLS, example, ignored_parameter_reason};
 use quorate_core::Language::English;
 use quorate_core::Unit;
 use quorate_protocol_harness::{play, play_and_record};
@@ -69,23 +69,59 @@ fn variations(base: &Scenario) -> Vec<Scenario> {
     all
 }
 
+/// The examples in which the parameters matter that a crash and a restart do not involve.
+const EXAMPLES: [&str; 5] = [
+    "fast-paxos/collision",
+    "raft/joint-consensus",
+    "raft/partition",
+    "rumor/everyone",
+    "anti-entropy/dormant",
+];
+
 #[test]
 fn a_parameter_that_is_said_to_have_no_effect_does_not_change_the_run() {
+    let failovers = PROTOCOLS.iter().map(|protocol| {
+        scenario(&format!("{} n5 ~ 600 crash A ~ 2400 start A ~ 3000 end", protocol.meta().id))
+    });
+    let examples = EXAMPLES.map(|name| scenario(example(name).expect(name).script()));
+    let originals = Vec::from_iter(failovers.chain(examples).flat_map(|base| variations(&base)));
+
     let mut checked = BTreeSet::new();
-    for meta in PROTOCOLS.iter().map(|protocol| protocol.meta()) {
-        let base = scenario(&format!("{} n5 ~ 600 crash A ~ 2400 start A ~ 3000 end", meta.id));
-        for original in variations(&base) {
-            for (index, parameter) in meta.parameters.iter().enumerate() {
-                let values = &original.setup.parameters;
-                if ignored_parameter_reason(meta, parameter.id, values).is_none() {
-                    continue;
-                }
-                let [low, high] = [parameter.range.start(), parameter.range.end()]
-                    .map(|value| play(&with_parameter(&original, index, *value)).world().digest());
-                assert_eq!(low, high, "{} in {:?}", parameter.id, original.setup);
-                checked.insert((meta.id, parameter.id));
+    for original in &originals {
+        let meta = original.setup.protocol.meta();
+        for (index, parameter) in meta.parameters.iter().enumerate() {
+            if ignored_parameter_reason(meta, parameter.id, &original.setup.parameters).is_some() {
+                assert!(!has_effect(original, index), "{} in {:?}", parameter.id, original.setup);
+                checked.insert((meta.id, index));
             }
         }
     }
     assert_eq!(checked.len(), 19, "a misspelled ID would go unchecked: {checked:?}");
+
+    // A wrong note can fail the test only if its parameter matters in one of these runs.
+    for (id, index) in checked {
+        let mut runs = originals.iter().filter(|it| it.setup.protocol.meta().id == id);
+        assert!(runs.any(|original| has_effect(original, index)), "parameter {index} of {id}");
+    }
+}
+
+/// True if a parameter's two lowest values and its highest do not all give the same run.
+fn has_effect(original: &Scenario, index: usize) -> bool {
+    let range = &original.setup.protocol.meta().parameters[index].range;
+    let values = BTreeSet::from([*range.start(), range.start() + 1, *range.end()]);
+    let digest = |value| play(&with_parameter(original, index, value)).world().digest();
+    BTreeSet::from_iter(values.into_iter().map(digest)).len() > 1
+}
+
+#[test]
+fn firing_the_wrong_members_timer_names_the_one_that_is_running() {
+    let (_, record) = play_and_record(&scenario(
+        "swim n3 c0 manual=1 seeds=0 pushpull=0 ~ 10 fire A period ~ 20 fire A timeout ~ \
+         30 fire A period ~ 40 fire A suspicion ~ 45 fire A suspicion-1 ~ 50 end",
+    ));
+    let reasons = record.events.iter().filter_map(|event| event.rejection);
+    assert_eq!(
+        Vec::from_iter(reasons.map(|reason| reason.render(English))),
+        ["A's “suspicion timeout” timer is running as “suspicion-1”"]
+    );
 }

@@ -33,10 +33,12 @@ fn examples(table: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn the_manual_has_a_valid_example_of_every_verb() {
-    let setup = decode("raft nodes=5 clients=2", PROTOCOLS).expect("a valid header").scenario.setup;
+    // Only SWIM has a timer for each member.
+    let setups = ["raft nodes=5 clients=2", "swim"]
+        .map(|header| decode(header, PROTOCOLS).expect(header).scenario.setup);
     let actions = ACTION_TABLES.map(examples).concat().concat();
     for action in &actions {
-        assert!(parse_action(action, &setup).is_ok(), "{action}");
+        assert!(setups.iter().any(|setup| parse_action(action, setup).is_ok()), "{action}");
     }
     let has_example = |verb| actions.iter().any(|it| it.split(' ').next() == Some(verb));
     let missing: Vec<_> = verbs().filter(|verb| !has_example(*verb)).collect();

@@ -1,6 +1,8 @@
 //! Explains why an action has no effect.
 
-use quorate_core::{Argument, NodeId, Phrase, Process, Status, Text, phrase, text};
+use quorate_core::{
+    Argument, NodeId, Phrase, PooledString, Process, Status, Text, TimerCode, phrase, text,
+};
 
 use crate::action::{Action, DiskMode, Group, MessageId};
 use crate::host::Host;
@@ -47,12 +49,9 @@ impl World {
             | Action::HealAll
             | Action::Delay { .. }
             | Action::LinkLoss { .. } => self.unchanged_links_reason(action),
-            Action::Fire { node, timer } => self.not_running_reason(*node).or_else(|| {
-                let info = self.kernel.setup.protocol.meta().timers.get(usize::from(timer.kind));
-                let label = info.map_or(phrase!("unknown"), |timer| timer.label);
-                let text = text!("{node}'s “{timer}” timer is not running", timer = label);
-                (!self.nodes.host(*node).timers.is_running(*timer)).then_some(text)
-            }),
+            Action::Fire { node, timer } => {
+                self.not_running_reason(*node).or_else(|| self.stopped_timer_reason(*node, *timer))
+            }
             Action::AdminCommand { node, .. } => self.not_running_reason(*node),
             Action::NotifyDisconnect { node, peer } => {
                 let is_absent = self.pending_disconnects().all(|it| it != (*node, *peer));
@@ -289,6 +288,25 @@ impl World {
         let links = left.iter().flat_map(|from| right.iter().map(move |to| (from, to)));
         left.len().saturating_mul(right.len()) <= LINKS_MAX
             && links.filter(|(from, to)| from != to).all(|(from, to)| matches(from, to))
+    }
+
+    fn stopped_timer_reason(&self, node: NodeId, code: TimerCode) -> Option<Text> {
+        let host = self.nodes.host(node);
+        if host.timers.is_running(code) {
+            return None;
+        }
+        let info = self.kernel.setup.protocol.meta().timers.get(usize::from(code.kind));
+        let timer = info.map_or(phrase!("unknown"), |info| info.label);
+
+        // A timer that is kept for each peer or slot may be running for another one.
+        let other = host.timers().find(|other| other.code.kind == code.kind);
+        Some(match info.zip(other) {
+            Some((info, other)) => text!(
+                "{node}'s “{timer}” timer is running as “{name}”",
+                name = PooledString::new(&format!("{}-{}", info.id, other.code.subject))
+            ),
+            None => text!("{node}'s “{timer}” timer is not running"),
+        })
     }
 
     /// Returns a reason if the node is not running.
