@@ -15,7 +15,7 @@ quorate_core::kinds! {
     NOT_NORMAL = "not-normal" Rejection phrase!("NotNormal");
 }
 
-/// A message between nodes. The variants are in the order of `META.kinds`.
+/// A message between nodes.
 #[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Probes a higher-ID node during an election. The paper calls it `AreYouThere`.
