@@ -12,7 +12,7 @@
 //! | `weeks.txt` | A lesson of each week of the syllabus, in order, from release 1.1.0 on |
 //! | `variants.txt` | An exercise and the digests that `assignments/variants.rs` checks |
 //! | `progress-1.7.0.txt` | Key and JSON text of a document that `assignments/backups.rs` imports |
-//! | `gradebook-*.txt`, `grades-*.csv` | The same for a gradebook, and a spreadsheet that it exported |
+//! | `gradebook-*.txt`, `grades-*.csv` | The same for a gradebook, and its spreadsheet |
 //!
 //! Before a release, add scripts that use its new syntax, and append the new runs, rules and
 //! variants with `RECORD=1 cargo test -p quorate-tests --test workspace released_`. If you correct

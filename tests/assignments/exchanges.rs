@@ -32,7 +32,7 @@ fn rejected(merged: &Merged) -> BTreeSet<String> {
         let side = conflict.side.expect("every question is answered");
         match &conflict.difference {
             Difference::Answer(_, _, pair) => {
-                texts += &format!("{:?}", side.first(pair.each_ref())[1])
+                texts += &format!("{:?}", side.first(pair.each_ref())[1]);
             }
             Difference::Student(pair) => texts += &format!("{:?}", side.first(pair.each_ref())[1]),
             _ => {}
@@ -68,7 +68,7 @@ fn random_edit(store: &mut Documents, text: String, versions: &[StudentCopy], di
             work.submission.student_id = dice.pick(&["s1", "S1", "s2"]).into();
         }),
         8 => {
-            define(store, dice.pick(&[keys::COMPOSED, keys::GRADED]), dice.pick(&["x", "y"]), text)
+            define(store, dice.pick(&[keys::COMPOSED, keys::GRADED]), dice.pick(&["x", "y"]), text);
         }
         _ => decide(store, Decisions::from([(dice.pick(&SCORES).into(), text)])),
     }
@@ -186,7 +186,7 @@ fn random_history_without_concurrent_edits_asks_nothing_and_converges() {
                         Definition => define(store, keys::GRADED, "x", text),
                         Score => decide(store, Decisions::from([(SCORES[0].into(), text)])),
                         Version => {
-                            edit_work(store, |it| it.update(versions[dice.below(3)].clone()))
+                            edit_work(store, |it| it.update(versions[dice.below(3)].clone()));
                         }
                     }
                     if contents(store) != before {

@@ -93,8 +93,8 @@ fn export_uses_the_score_from_another_tab() {
     assert_eq!(canvas_grades(&page), ["0.75"]);
 }
 
-/// Replaces the browser's storage, as if the user had moved to another computer. Returns the storage
-/// of the computer that the user has left.
+/// Replaces the browser's storage, as if the user had moved to another computer. Returns the
+/// storage of the computer that the user has left.
 fn switch_computer(page: &Page, storage: &Value) -> Value {
     go_to(page, "#/gallery/exercises");
     page.find("button", "Export progress");

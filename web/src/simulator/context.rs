@@ -16,7 +16,6 @@ use crate::jobs::JobHandle;
 use crate::navigation::{assignment_item, resume_run, route_to, start_run};
 use crate::platform::browser;
 use crate::session::{SessionHandle, recent};
-use crate::simulator::actions::offers_requests;
 use crate::simulator::rendering::ClusterRenderer;
 use crate::state::{AppAction, AppContext, DisplayMode, Route, Selection};
 
@@ -167,15 +166,6 @@ impl SimulatorContext {
             start_run(&scenario, &self.app.dispatcher());
             self.app.dispatch(AppAction::PlayWhenOpened(true));
         }
-    }
-
-    /// The request that a single click or key sends, if the run takes one.
-    pub(crate) fn next_write(&self) -> Option<Action> {
-        let takes_requests = self.session.read(|session| offers_requests(session, None));
-        if self.mode() != Mode::FreePlay || !takes_requests {
-            return None;
-        }
-        self.player(Player::next_write)
     }
 
     /// Like [`start_run`], but for a run that the page has created. Playback continues if it was

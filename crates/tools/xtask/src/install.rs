@@ -43,8 +43,8 @@ pub(crate) fn target(repository: &Repository, target: &str) -> Result<(), Failur
 /// Installs the tools that turn the compiled web app into a site.
 pub(crate) fn web_tools(repository: &Repository) -> Result<(), Failure> {
     trunk(repository)?;
-    // Trunk runs `cargo metadata`, which needs the sources of every crate in the lock file. Download
-    // them while the app compiles. If this fails, Trunk tries again and reports the error.
+    // Trunk runs `cargo metadata`, which needs the sources of every crate in the lock file.
+    // Download them while the app compiles. If this fails, Trunk tries again and reports the error.
     let _ = repository.cargo(["fetch", "--quiet"]).ignore_stderr().run();
     bindgen(repository, BINDGEN)
 }

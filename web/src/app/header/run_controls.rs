@@ -22,6 +22,8 @@ pub(crate) fn RunControls() -> Html {
     // The URL of a quiz that has answers is a link, without the name.
     let name = name.or_else(|| sim.player(Player::lesson)?.content().name.clone());
     let week = name.and_then(|name| week_link(&name, sim.language()));
+    let has_setup =
+        sim.has_header() && !sim.app.run.is_editing && (!is_lesson || sim.app.sheet_open);
     let setup = tr!(sim, "Setup" as dialog);
     let onclick = sim.dispatch_on_click(AppAction::SetSetup(Some(SetupTab::Settings)));
     html! {
@@ -30,7 +32,7 @@ pub(crate) fn RunControls() -> Html {
                 { week }
                 <ProtocolMenu />
                 { node_stepper(&sim) }
-                if !sim.app.run.is_editing && (!is_lesson || sim.app.sheet_open) && sim.has_header() {
+                if has_setup {
                     <button type="button" class="button is-quiet" id={SETUP_BUTTON_ID} {onclick}
                         aria-haspopup="dialog" aria-label={setup}>
                         { icon(Icon::Sliders) }<span class="is-wide-only">{ setup }</span>

@@ -33,7 +33,7 @@ pub(crate) use node::{
     CLOCK_SKEWS, DISK_MODES, admin_actions, clock_jump_actions, clock_skew_label, fire_timer,
     lifecycle_actions, node_link_actions, reset_disk, retry, wipe,
 };
-pub(crate) use request_form::{DefaultTarget, RequestForm, offers_requests};
+pub(crate) use request_form::{DefaultTarget, RequestForm, next_write, offers_requests};
 
 /// An action with its label and icon.
 #[derive(Clone, PartialEq, Debug)]

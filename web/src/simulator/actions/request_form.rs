@@ -2,7 +2,7 @@
 
 use quorate_core::{Key, Meta, NodeId, Operation, Phrase, Recipients, phrase, tr};
 use quorate_lesson::{ActionKind, Limits};
-use quorate_player::{FIRST_VALUE, Mode, Session};
+use quorate_player::{FIRST_VALUE, Mode, Player, Session};
 use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::Action;
 use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
@@ -142,6 +142,15 @@ const fn request(client: NodeId, to: Option<NodeId>, operation: Operation) -> Ac
         Some(to) => Action::RequestVia { client, to, operation },
         None => Action::Request { client, to: None, operation },
     }
+}
+
+/// The request that a single click or key sends, if the run takes one.
+pub(crate) fn next_write(sim: &SimulatorContext) -> Option<Action> {
+    let takes_requests = sim.session.read(|session| offers_requests(session, None));
+    if sim.mode() != Mode::FreePlay || !takes_requests {
+        return None;
+    }
+    sim.player(Player::next_write)
 }
 
 /// Lets the user compose and send a client request.

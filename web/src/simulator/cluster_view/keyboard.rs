@@ -14,6 +14,7 @@ use super::pointer::ClusterViewInput;
 use super::swap::menu_anchor;
 use crate::platform::browser::{self, has_pointer_focus, is_typing};
 use crate::shortcuts::{self, Shortcut, SimulatorKey, ViewKey};
+use crate::simulator::actions::next_write;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
 
@@ -133,7 +134,7 @@ pub(crate) fn handle_shortcut(
         SimulatorKey::Faster => sim.set_pace(sim.player(Player::pace).faster()),
         SimulatorKey::Slower => sim.set_pace(sim.player(Player::pace).slower()),
         SimulatorKey::Write => {
-            if sim.next_write().is_none() {
+            if next_write(sim).is_none() {
                 return false;
             }
             // A key that is held down would queue dozens of writes.

@@ -14,7 +14,7 @@ use yew::{Callback, Html, MouseEvent, TargetCast, component, html, use_effect_wi
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::shortcuts::{GeneralKey, Shortcut};
-use crate::simulator::actions::{crash_leader, crash_leader_label, offers_requests};
+use crate::simulator::actions::{crash_leader, crash_leader_label, next_write, offers_requests};
 use crate::simulator::cluster_view::{
     DEFAULT_MENU_POSITION, has_command_toolbar, has_declared_commands, main_view_position,
     partition, view_element_id,
@@ -43,7 +43,7 @@ pub(crate) fn Toolbar() -> Html {
         && !sim.app.run.is_editing;
     let shows_faults = !has_command_toolbar(&sim);
     let has_cuts = sim.session.read(|session| session.world().has_cuts());
-    let write = sim.next_write();
+    let write = next_write(&sim);
     html! {
         <div class="stage-tools wrap-row" role="group" aria-label={tr!(sim, "Tools")}>
             if is_header && sim.second.is_none() {

@@ -11,7 +11,7 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::MenuTarget;
 use crate::widgets::{Icon, icon};
 
-/// Renders the split button for a write from [`SimulatorContext::next_write`].
+/// Renders the split button for a write from [`next_write`](crate::simulator::actions::next_write).
 pub(super) fn write_button(sim: &SimulatorContext, write: &Action) -> Html {
     let (node, value) = match *write {
         Action::RequestVia { to, operation: Operation::Set { value, .. }, .. } => (Some(to), value),
@@ -34,11 +34,11 @@ pub(super) fn write_button(sim: &SimulatorContext, write: &Action) -> Html {
     let form_label = tr!(sim, "Custom request");
     html! {
         <div class={classes!("split-button", is_proposal.then_some("is-proposal"))}>
-            <button type="button" class="button tool is-primary" id="write" {title}
+            <button type="button" class="button tool is-primary is-before-arrow" id="write" {title}
                 aria-label={label.clone()} onclick={sim.send_on(Command::Write)}>
                 { icon(Icon::Request) }<span>{ label }</span><span>{ short_label }</span>
             </button>
-            <button type="button" class="button tool is-primary" aria-label={form_label}
+            <button type="button" class="button tool is-primary is-arrow" aria-label={form_label}
                 title={form_label} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
                 onclick={toggle_menu(sim, form)}>
                 { icon(Icon::ChevronDown) }

@@ -34,7 +34,54 @@ impl Report {
         onleave: &Callback<()>,
         language: Language,
     ) -> Html {
-        let Merged { drafts, shelved, disagreements, unreadable, .. } = &self.merged;
+        let Merged { disagreements, unreadable, .. } = &self.merged;
+        let students = disagreements.iter().filter_map(|disagreement| {
+            let student = disagreement.student.as_ref()?;
+            let [local, file] = &disagreement.values;
+            let line = tr!(language, "{student}: {local} in this browser, {file} in the file");
+            Some(html! { <p>{ line }</p> })
+        });
+        html! {
+            <>
+                if !self.is_saved {
+                    { alert(Some(tr!(
+                        language,
+                        "Could not save progress: browser storage is disabled or full.",
+                    ))) }
+                }
+                if !unreadable.is_empty() {
+                    { alert(Some(tr!(
+                        language,
+                        "These entries were skipped, because they are damaged or from a newer \
+                         version of Quorate: {entries}",
+                        entries = unreadable.join(", "),
+                    ))) }
+                }
+                { self.changes(onleave, language) }
+                if !disagreements.is_empty() {
+                    { warning(tr!(
+                        language,
+                        "Some grading decisions in the file differ from yours. Those grades are \
+                         withheld until you decide in the gradebook.",
+                    )) }
+                    { for students }
+                    <p>
+                        <a href={AssignmentPage::Gradebook.fragment()}
+                            onclick={onleave.reform(|_| ())}>
+                            { tr!(language, "Open the gradebook") }
+                        </a>
+                    </p>
+                }
+                if !self.merged.older.is_empty() {
+                    <OlderVersions report={self.clone()} onleave={onleave.clone()} />
+                }
+            </>
+        }
+    }
+
+    /// Names what the import has updated, added or set aside.
+    fn changes(&self, onleave: &Callback<()>, language: Language) -> Html {
+        let Merged { drafts, shelved, .. } = &self.merged;
         let link = |href: String, label: &str| {
             html! { <a {href} onclick={onleave.reform(|_| ())}>{ label }</a> }
         };
@@ -76,28 +123,8 @@ impl Report {
                 </p>
             }
         });
-        let students = disagreements.iter().filter_map(|disagreement| {
-            let student = disagreement.student.as_ref()?;
-            let [local, file] = &disagreement.values;
-            let line = tr!(language, "{student}: {local} in this browser, {file} in the file");
-            Some(html! { <p>{ line }</p> })
-        });
         html! {
             <>
-                if !self.is_saved {
-                    { alert(Some(tr!(
-                        language,
-                        "Could not save progress: browser storage is disabled or full.",
-                    ))) }
-                }
-                if !unreadable.is_empty() {
-                    { alert(Some(tr!(
-                        language,
-                        "These entries were skipped, because they are damaged or from a newer \
-                         version of Quorate: {entries}",
-                        entries = unreadable.join(", "),
-                    ))) }
-                }
                 { for updated }
                 { for added_drafts }
                 { for drafts }
@@ -105,21 +132,6 @@ impl Report {
                     <p class="user-text">{ tr!(language, "Added to the gradebook: {sources}") }</p>
                 }
                 { for shelved }
-                if !disagreements.is_empty() {
-                    { warning(tr!(
-                        language,
-                        "Some grading decisions in the file differ from yours. Those grades are \
-                         withheld until you decide in the gradebook.",
-                    )) }
-                    { for students }
-                    <p>
-                        { link(AssignmentPage::Gradebook.fragment(),
-                            tr!(language, "Open the gradebook")) }
-                    </p>
-                }
-                if !self.merged.older.is_empty() {
-                    <OlderVersions report={self.clone()} onleave={onleave.clone()} />
-                }
             </>
         }
     }

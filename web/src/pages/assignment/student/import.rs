@@ -23,7 +23,7 @@ use crate::widgets::{Dialog, FileButton};
 enum State {
     Idle,
     Importing(Rc<Documents>),
-    Imported(Report),
+    Imported(Box<Report>),
     Failed(String),
     ConfirmReset,
 }
@@ -125,7 +125,7 @@ fn finish(work: &SavedWork, file: &Rc<Documents>, set_state: &Callback<State>) -
         {
             restored.remove();
         }
-        State::Imported(report)
+        State::Imported(Box::new(report))
     })
 }
 
