@@ -405,6 +405,20 @@ fn released_gradebooks_keep_their_conflicts_and_corrections() {
 }
 
 #[test]
+fn released_backup_is_older_than_the_work_that_continues_it() {
+    let file = released_backup("progress-1.8.0.txt");
+    let mut store = Documents::new();
+    import(&mut store, &file, no_question);
+    assert_eq!(text_of(&store, "a"), Response::Text("second".into()));
+
+    answer(&mut store, "a", "third");
+    store.insert(STEP.into(), "// third".into());
+    assert!(import(&mut store, &file, no_question).drafts.is_empty());
+    assert_eq!(text_of(&store, "a"), Response::Text("third".into()));
+    assert_eq!(store[STEP], "// third");
+}
+
+#[test]
 fn released_backup_keeps_its_settled_questions() {
     let file = released_backup("progress-1.7.0.txt");
     let mut store = Documents::new();
