@@ -17,11 +17,11 @@ pub(crate) const EXPERIMENT: usize = 1_350;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
 pub(crate) const PANELS: usize = 2_100;
 /// The page from which assignments are opened.
-pub(crate) const ASSIGNMENT: usize = 2_700;
+pub(crate) const ASSIGNMENT: usize = 2_750;
 /// The editor and the labs.
 pub(crate) const EDITOR: usize = 2_890;
 /// The list of bugs and the gradebook, which need every Rust protocol.
-pub(crate) const ALL_PROTOCOLS: usize = 3_780;
+pub(crate) const ALL_PROTOCOLS: usize = 3_830;
 /// The reference pages and the manual.
 pub(crate) const REFERENCE: usize = 3_900;
 /// The search, with its index.
