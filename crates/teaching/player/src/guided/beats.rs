@@ -148,7 +148,7 @@ impl Beats {
             return;
         }
         if let Some(index) = self.beat_of_earlier_write(&sentence) {
-            self.list[index].repeats.push(sentence.event);
+            // That beat names another value, so it must not count this sentence.
             self.recent_repeats.push((sentence, index));
             return log.promote(sentence.event, writes::prominence(&sentence, hop, log));
         }

@@ -53,6 +53,19 @@ fn only_the_first_write_after_a_fault_or_a_repair_is_narrated_in_full() {
 }
 
 #[test]
+fn a_later_write_is_not_counted_in_a_sentence_about_the_first() {
+    for protocol in ["totem", "raft"] {
+        let mut viewer = new_run(protocol);
+        act(&mut viewer, write(6));
+        let first = viewer.narrative.lines(&viewer.timeline).pop().expect(protocol);
+        act(&mut viewer, write(7));
+        let lines = viewer.narrative.lines(&viewer.timeline);
+        let line = lines.iter().find(|line| line.text == first.text).expect(protocol);
+        assert_eq!(line.render(English), first.render(English));
+    }
+}
+
+#[test]
 fn a_later_write_narrates_a_rule_that_is_new() {
     let mut viewer = Viewer::open("1.raft.n5.x7.w0~800.ask.X.C.S1~1200.ask.X.B.S2");
     let transcript = viewer.watch(100.0).transcript();
