@@ -7,7 +7,7 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, NodeId};
 use quorate_diagram::{
     ClusterDiagram, ClusterOptions, ClusterPicture, Emphasis, Highlights, LessonPictureOptions,
-    ProtocolDiagram, Shape, Size,
+    ProtocolDiagram, Selection, Shape, Size,
 };
 use quorate_player::{Guide, Narrative, Track};
 use quorate_simulator::Timeline;
@@ -18,11 +18,15 @@ const DUEL: &str = "basic-paxos n3 c2 d10 k1 w0~1 X A S5~1 Y C S6";
 
 /// Draws free play with room for every name.
 fn picture(run: &Timeline, size: Size) -> Shape {
+    picture_with(run, size, Selection::Nothing)
+}
+
+fn picture_with(run: &Timeline, size: Size, selection: Selection) -> Shape {
     let options = ClusterOptions { size, shows_facts: true, ..ClusterOptions::default() };
     let named = run.world().in_flight().map(|it| it.id).collect();
     let emphasis = Emphasis { named, ..Emphasis::default() };
-    ClusterPicture::new(run, &options, &Highlights { emphasis, ..Highlights::default() }, true)
-        .shape
+    let highlights = Highlights { emphasis, selection, ..Highlights::default() };
+    ClusterPicture::new(run, &options, &highlights, true).shape
 }
 
 /// The texts of the shapes with a class and the color of a client.
@@ -49,6 +53,16 @@ fn each_request_colors_its_messages_and_promises() {
     assert!(colored(&replying, "message", "contender-1").contains(&"✗ Nack 1.0".to_owned()));
     let decided = picture(&timeline(DUEL, 900), size);
     assert_eq!(colored(&decided, "fact", "contender-2")[..3], ["learned 6"; 3]);
+}
+
+#[test]
+fn a_selected_message_gets_a_label_only_if_its_marker_has_none() {
+    let run = timeline(DUEL, 17);
+    let selection = Selection::Message(run.world().in_flight().next().expect("a Prepare").id);
+    for (size, labels) in [(Size::new(860.0, 540.0), 0), (Size::new(240.0, 300.0), 1)] {
+        let shape = picture_with(&run, size, selection);
+        assert_eq!(find_by_class(&shape, "message-label").len(), labels);
+    }
 }
 
 #[test]

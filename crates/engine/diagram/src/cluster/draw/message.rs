@@ -96,16 +96,20 @@ fn named(message: &MessageVisual, name: &str) -> Shape {
         .with(Label::text("glyph", Font::LABEL_BOLD, name).shape)
 }
 
+/// True if the message's marker shows its whole label.
+fn carries_label(message: &MessageVisual) -> bool {
+    message.carried_name.as_ref().is_some_and(|it| it.ends_with(&message.label))
+}
+
 /// Names the client of a marker that has only its color to show for it.
 fn tag(message: &MessageVisual, diagram: &ClusterDiagram) -> Option<Shape> {
-    let has_label = message.carried_name.as_ref().is_some_and(|it| it.ends_with(&message.label));
     let has_client = message.id.from.is_client() || message.id.to.is_client();
     let client = message.contender.filter(|_| diagram.clients.len() > 1)?;
     let label = Label::text("tag", Font::LABEL_BOLD, &client.to_string());
     // The tag lies on the outer side of the lane.
     let right = message.origin.direction(message.end).right();
     let at = match &message.carried_name {
-        _ if has_label || has_client => return None,
+        _ if carries_label(message) || has_client => return None,
         Some(_) => Point::new(0.0, TAG_DISTANCE.copysign(right.dy)),
         None => Point::default().translated(right, TAG_DISTANCE),
     };
@@ -321,7 +325,8 @@ impl MessageDrawing {
                 shares_label: false,
                 copies: Vec::new(),
             };
-            if is_chosen && !is_static {
+            let has_label = symbol == Symbol::Marker && carries_label(message);
+            if is_chosen && !is_static && !has_label {
                 pill::attach(&mut new, diagram);
             }
             placed.push(new);
