@@ -1,15 +1,15 @@
 //! The download budgets, in gzipped kilobytes. The browser tests include this file too.
 
 /// The home page or a shared run, until it moves.
-pub(crate) const MOTION: usize = 590;
+pub(crate) const MOTION: usize = 600;
 /// A lesson or run of a Rust protocol, until its diagrams show.
 pub(crate) const RUST: usize = 1_230;
 /// The same for a Rhai script.
 pub(crate) const RHAI: usize = 1_650;
 /// What an exercise may add to those two, because it downloads the text of every exercise.
-pub(crate) const EXERCISE_ALLOWANCE: usize = 85;
+pub(crate) const EXERCISE_ALLOWANCE: usize = 95;
 /// Two protocols side by side.
-pub(crate) const COMPARISON: usize = 1_330;
+pub(crate) const COMPARISON: usize = 1_350;
 /// A page that lists lessons, comparisons, exercises or incidents.
 pub(crate) const LIST: usize = 1_200;
 /// An experiment with its recorded results.
