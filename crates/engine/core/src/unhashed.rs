@@ -5,9 +5,9 @@ use std::ops::{Deref, DerefMut};
 use crate::{Digest, StableHash};
 
 /// A value that is ignored by hashing and equality. Property monitors use it for timestamps and for
-/// scratch data that is overwritten on every update. A protocol can use it for a field that must not
-/// change the digests of released links. The model checker then ignores the field too, so it must
-/// not affect what a handler does.
+/// scratch data that is overwritten on every update. A protocol can use it for a field that must
+/// not change the digests of released links. The model checker then ignores the field too, so it
+/// must not affect what a handler does.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Unhashed<T>(pub T);
 

@@ -337,7 +337,8 @@ impl Timeline {
         creates_branch
     }
 
-    /// Removes the actions that are still scheduled. The current branch must never have reached them.
+    /// Removes the actions that are still scheduled. The current branch must never have reached
+    /// them.
     pub fn cancel_scheduled_actions(&mut self) {
         let applied = self.run.actions()[..self.run.applied()].into();
         self.run.set_actions(applied);

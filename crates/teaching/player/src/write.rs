@@ -76,8 +76,8 @@ fn first_node(world: &World, client: NodeId) -> Option<NodeId> {
     candidates.find(|node| !is_proposing(world, *node)).or(side.first().copied())
 }
 
-/// True if the node is, or is about to be, busy with a proposal for the run's only decision. It would
-/// make another proposal wait instead of starting a second ballot.
+/// True if the node is, or is about to be, busy with a proposal for the run's only decision. It
+/// would make another proposal wait instead of starting a second ballot.
 fn is_proposing(world: &World, node: NodeId) -> bool {
     let Some(ProtocolStatus::Decision(status)) = world.status(&[node]) else { return false };
     let mut requests = world.clients().iter().filter_map(Client::pending_request);

@@ -8,8 +8,8 @@ use crate::state::configuration::intersection;
 
 impl Raft {
     /// Logs an event if an entry was appended before the previous heartbeat but has still not been
-    /// acknowledged by a quorum. The event names the entry's index and not its command, which another
-    /// leader may have committed without this one's knowledge.
+    /// acknowledged by a quorum. The event names the entry's index and not its command, which
+    /// another leader may have committed without this one's knowledge.
     pub(crate) fn report_stalled_entry(&mut self, cx: &mut Cx<'_, Self>) {
         let last_index = cx.durable().last_index();
         let leadership = self.role.leadership_mut();

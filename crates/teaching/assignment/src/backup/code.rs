@@ -211,7 +211,8 @@ impl Merger<'_> {
             let history = Slot::code(&draft_key(number)).read(&self.documents)?;
             history.is_related(file_history).then_some((number, history))
         });
-        // Two drafts can descend from one that had the same code. Prefer one that needs no question.
+        // Two drafts can descend from one that had the same code. Prefer one that needs no
+        // question.
         related.min_by_key(|(_, history)| {
             (!history.has_seen(file_history), !file_history.has_seen(history))
         })

@@ -5,7 +5,7 @@
 //!
 //! | Document | Who decides | The other version |
 //! |---|---|---|
-//! | An answer, a name or a student's version of an assignment | The user, through a [`Conflict`] | Is dropped |
+//! | An answer, a name or an assignment's version | The user, through a [`Conflict`] | Is dropped |
 //! | A draft, or a lab step's code | The user | Becomes a draft |
 //! | An assignment definition | The user | Is shelved |
 //! | A grading decision | The teacher, in the gradebook | Is listed until then |

@@ -164,7 +164,8 @@ impl ImportedDecisions {
             let mut unseen = vec![&own];
             unseen.extend(versions.iter().filter(|it| !own.history.has_seen(&it.history)));
             let Some(merged) = merge_versions(&unseen) else { continue };
-            // The teacher has cleared this cell, whereas another computer's withdrawal needs consent.
+            // The teacher has cleared this cell, whereas another computer's withdrawal needs
+            // consent.
             let is_cleared = unseen.iter().any(|it| matches!(it.origin, Origin::Edited(_)));
             let merged = if is_cleared { merged } else { with_consent(&own, merged, salt) };
             saved.insert(key, without_group_conflict(key, merged, salt));

@@ -86,8 +86,8 @@ pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
 }
 
 /// The place for a side's title at the edge below `corner`. That is the corner itself, unless the
-/// side is at the bottom. Its title then stands under its wall if that leaves room for a caption, or
-/// else at its lower edge.
+/// side is at the bottom. Its title then stands under its wall if that leaves room for a caption,
+/// or else at its lower edge.
 fn title_top(side: &Region, corner: Point, height: f64, diagram: &ClusterDiagram) -> f64 {
     let bounds = diagram.layout.bounds;
     let along_edge = || side.outline.iter().filter(|at| at.x == corner.x).map(|at| at.y);
