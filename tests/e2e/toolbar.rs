@@ -54,6 +54,8 @@ fn toolbar_fits_a_phone_and_an_embed() {
 #[test]
 fn late_click_catches_a_token_that_has_arrived() {
     let page = PageBuilder::new("?play=1#/lab?s=1.totem.n5.c1.x7.w0~2000.end").open();
+    // The animation starts before the view that accepts clicks has loaded.
+    page.select("div.stage");
     // Aim at the token, and click that place once it has arrived.
     let caught = page.evaluate(
         "return (async () => {
