@@ -90,7 +90,7 @@ fn generator_readme_picture() {
 /// selector, and the position of its number in percent of its width and height.
 const SIMULATOR_PARTS: [(&str, u32, u32); 6] = [
     (".topbar", 40, 50),
-    (".stage-tools", 68, 50),
+    (".stage-tools", 84, 50),
     (".stage", 6, 82),
     (".narration", 82, 18),
     (".transport", 64, 30),
