@@ -87,9 +87,11 @@ fn a_request_is_followed_through_the_queue_and_its_retries() {
     let mut viewer = Viewer::open("1.raft.x7.w0~500.X.L.S1~1000.crash.L~1001.X.L.S2~1002.X.L.S5");
     let transcript = viewer.watch(200.0).transcript();
     let mut rest = transcript.as_str();
-    for part in ["* X queues SET x 5", "* X times out", "SET x 2 succeeded [+1 similar]"] {
+    for part in ["* X queues SET x 5", "* X times out", "SET x 2 succeeded"] {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{transcript}")).1;
     }
+    let operations = viewer.timeline.world().clients()[0].operations();
+    assert_eq!(operations.iter().filter(|it| it.returned.is_some()).count(), 3);
 }
 
 #[test]
