@@ -73,6 +73,8 @@ pub struct Chapter {
     pub exercise: Option<&'static str>,
     /// The number of lessons that the chapter was first released with.
     required: usize,
+    /// The number of lessons, at the end, that were added after the chapter's week was released.
+    added: usize,
 }
 
 /// An assignment for teachers to copy and edit.
@@ -116,8 +118,10 @@ impl Course {
         let is_open = |chapter: &&Chapter| {
             !chapter.is_complete(completed) || furthest.is_some_and(|it| it.id == chapter.id)
         };
-        let chapters = self.introduction.chapters.iter();
-        chapters.filter(is_open).flat_map(Chapter::examples).find(|it| !is_done(it))
+        self.introduction.chapters.iter().filter(is_open).find_map(|chapter| {
+            let next = chapter.examples().find(|lesson| !is_done(lesson))?;
+            (!chapter.starts_added_lessons(next.id)).then_some(next)
+        })
     }
 
     /// Returns the chapter that contains a lesson.
@@ -132,6 +136,17 @@ impl Chapter {
     #[must_use]
     pub fn is_complete(&self, completed: &[&str]) -> bool {
         self.examples().take(self.required).all(|it| completed.contains(&it.name().as_str()))
+    }
+
+    /// Returns the IDs of the lessons that were added after the chapter's week was released.
+    pub(crate) fn added_lessons(&self) -> &'static [&'static str] {
+        &self.lessons[self.lessons.len() - self.added..]
+    }
+
+    /// True for the first of the added lessons. Progress does not record its release, so a reader
+    /// who has finished all before it may have finished the chapter, and must not resume there.
+    pub(crate) fn starts_added_lessons(&self, lesson_id: &str) -> bool {
+        self.added_lessons().first() == Some(&lesson_id)
     }
 
     /// Returns the lessons in order.

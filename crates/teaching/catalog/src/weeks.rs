@@ -9,8 +9,15 @@ use crate::{BuiltinExercise, COURSE, CatalogExample, Chapter, example};
 /// All weeks, in order.
 pub static WEEKS: &[Week] = include!(concat!(env!("OUT_DIR"), "/weeks.rs"));
 // Every lesson downloads `WEEKS` with all that it refers to, and only outlines need these.
-static NOTES: &[(&Phrase<0>, &[&str], Practice)] =
-    include!(concat!(env!("OUT_DIR"), "/week_notes.rs"));
+static NOTES: &[Notes] = include!(concat!(env!("OUT_DIR"), "/week_notes.rs"));
+
+/// What an outline says about a week, besides its activities.
+struct Notes {
+    question: &'static Phrase<0>,
+    concepts: &'static [(&'static str, &'static Phrase<0>)],
+    more: &'static [&'static str],
+    practice: Practice,
+}
 
 /// The material for one week.
 #[derive(Debug)]
@@ -84,25 +91,41 @@ impl Activity {
     pub fn chapter(self) -> Option<&'static Chapter> {
         COURSE.chapter_of(self.course_id()?)
     }
+
+    /// True for a lesson that was added to its chapter after the week was released. It plays in
+    /// order, but counts toward neither the week's completion nor its assignment.
+    #[must_use]
+    pub fn is_added(self) -> bool {
+        match (self.chapter(), self.course_id()) {
+            (Some(chapter), Some(id)) => chapter.added_lessons().contains(&id),
+            _ => false,
+        }
+    }
 }
 
 impl Week {
     /// Returns a question to open the lecture with.
     #[must_use]
     pub fn question(&self) -> &'static Phrase<0> {
-        NOTES[self.number].0
+        NOTES[self.number].question
+    }
+
+    /// Returns the ID and title of each concept that gives the week's theory.
+    #[must_use]
+    pub fn concepts(&self) -> &'static [(&'static str, &'static Phrase<0>)] {
+        NOTES[self.number].concepts
     }
 
     /// Returns the names of a few further lessons.
     #[must_use]
     pub fn more_names(&self) -> &'static [&'static str] {
-        NOTES[self.number].1
+        NOTES[self.number].more
     }
 
     /// Returns the optional exercises, followed by the optional lab.
     #[must_use]
     pub fn practice(&self) -> Vec<PracticeItem> {
-        let Practice { exercises, lab } = &NOTES[self.number].2;
+        let Practice { exercises, lab } = &NOTES[self.number].practice;
         let exercises = exercises.iter().filter_map(|&name| {
             let exercise = BuiltinExercise::from_name(name)?;
             let title = if exercise.is_quiz() {

@@ -1,7 +1,8 @@
 //! Tests the structure of the course, and the outcomes that its text describes.
 
 use quorate_catalog::{
-    BuiltinExercise, COURSE, CatalogExample, Listing, PROTOCOLS, diagrams, example, examples_of,
+    BuiltinExercise, COURSE, CatalogExample, Chapter, Listing, PROTOCOLS, Place, diagrams, example,
+    examples_of,
 };
 use quorate_conformance::highlights;
 use quorate_core::{Language, OperationResult, Outcome};
@@ -12,17 +13,22 @@ use quorate_simulator::{PropertyStatus, Record, Run};
 use crate::common::{Failures, scenario};
 
 /// The lessons of release 784b7626. Each step is a dash, or the number of its correct answer.
+/// A later release may append steps without a question.
 const RELEASED: &str = "
     one-server:-------3- replicas:----- conflicts:---3- leader:----2 acknowledgments:-----2
     majorities:---3- failover:----1- votes:----2- split-vote:--3- terms:-------2
     missed-writes:----1 log:-----2-- stale-leader:-----3 up-to-date:--2-- partitions:----1
-    raft:--3---- paxos:-------1 adopting:--2- zab:------2-- totem:-------3-- stale-reads:---1
-    quorums:---2- gossip:----3---- failure-detection:-----2---- atomic-commit:------3
+    raft:--3---- paxos:-------1 adopting:--2- zab:------2-- totem:-------3---- stale-reads:---1
+    quorums:---2- gossip:----3------ failure-detection:-----2---- atomic-commit:------3
     blocking:--3- choosing:---2-- availability:---1--";
 /// The lessons that release 1.1.0 added.
 const ADDED: &str = "
     lost-vote:-----2 saved-vote:---1 retries:----3 sessions:---2- earlier-terms:------1-
     commit-rule:----2";
+/// The lessons that release 1.10.0 added.
+const ADDED_AFTER_WEEKS: &str = "
+    older-term:---3 term-check:--1 same-index:---2 log-matching:-2--- lost-proposal:---1
+    saved-proposal:---2 leftover-update:---1 truncation:----1-";
 
 fn released(records: &'static str) -> impl Iterator<Item = (String, &'static str)> {
     let records = records.split_whitespace().filter_map(|it| it.split_once(':'));
@@ -81,7 +87,7 @@ fn play(id: &str) -> Run {
 fn each_design_fails_or_succeeds_as_described() {
     quorate_custom_protocol::install();
     // For each client, the value returned for its last request, or `None` if it got no value.
-    let outcomes: [(&str, &[Option<i64>]); 17] = [
+    let outcomes: [(&str, &[Option<i64>]); 23] = [
         ("one-server", &[None]),
         ("replicas", &[Some(8)]),
         ("acknowledgments", &[None]),
@@ -95,7 +101,13 @@ fn each_design_fails_or_succeeds_as_described() {
         ("raft", &[None, Some(9)]),
         ("paxos", &[Some(7), Some(9)]),
         ("adopting", &[Some(7), Some(7)]),
+        ("lost-proposal", &[Some(7), Some(9)]),
+        ("saved-proposal", &[Some(7), Some(7)]),
+        ("older-term", &[Some(8), Some(1)]),
+        ("term-check", &[None, Some(1)]),
         ("zab", &[Some(8)]),
+        ("leftover-update", &[None, Some(8)]),
+        ("truncation", &[None, None]),
         ("stale-reads", &[Some(3), Some(8)]),
         ("quorums", &[Some(3), Some(3)]),
         ("choosing", &[None, Some(10)]),
@@ -145,14 +157,21 @@ fn every_protocol_has_two_or_three_essential_lessons() {
 fn each_safety_rule_prevents_the_failure_before_it() {
     let fails =
         |id| play(id).world().verdicts().iter().any(|it| it.status == PropertyStatus::Violated);
-    for lessons in [["lost-vote", "saved-vote"], ["earlier-terms", "commit-rule"]] {
+    for lessons in [
+        ["lost-vote", "saved-vote"],
+        ["earlier-terms", "commit-rule"],
+        ["older-term", "term-check"],
+        ["same-index", "log-matching"],
+        ["lost-proposal", "saved-proposal"],
+        ["leftover-update", "truncation"],
+    ] {
         assert_eq!(lessons.map(fails), [true, false], "{lessons:?}");
     }
 }
 
 #[test]
 fn released_lessons_keep_their_steps_and_answers() {
-    for (name, expected) in [RELEASED, ADDED].into_iter().flat_map(released) {
+    for (name, expected) in [RELEASED, ADDED, ADDED_AFTER_WEEKS].into_iter().flat_map(released) {
         let steps = example(&name).expect(&name).lesson().steps.iter().map(|it| {
             match it.prediction().and_then(Question::correct) {
                 Some(correct) => (correct + 1).to_string(),
@@ -175,6 +194,53 @@ fn added_lessons_are_offered_without_reopening_a_chapter() {
     assert_eq!(progress(10), (5, Some("lost-vote")));
     assert_eq!(progress(16), (8, None));
     assert_eq!(progress(names.len()), (16, None));
+}
+
+/// The lessons of the introduction as of release 1.9.0, in order.
+fn introduction_of_1_9() -> Vec<String> {
+    let is_new = |name: &String| released(ADDED_AFTER_WEEKS).any(|(added, _)| added == *name);
+    let lessons = COURSE.introduction.chapters.iter().flat_map(Chapter::examples);
+    lessons.map(|lesson| lesson.name()).filter(|name| !is_new(name)).collect()
+}
+
+#[test]
+fn progress_of_1_9_resumes_the_introduction_at_the_same_lesson() {
+    let names = introduction_of_1_9();
+    let names = Vec::from_iter(names.iter().map(String::as_str));
+    for finished in 0..=names.len() {
+        let next = COURSE.next_lesson(&names[..finished]).map(|lesson| lesson.name());
+        assert_eq!(next.as_deref(), names.get(finished).copied());
+    }
+}
+
+#[test]
+fn a_reader_who_has_begun_the_added_lessons_resumes_among_them() {
+    let names = introduction_of_1_9();
+    let before = names.iter().map(String::as_str).take_while(|name| *name != "learn/partitions");
+    let mut finished = Vec::from_iter(before.chain(["learn/older-term"]));
+    let next = |finished: &[&str]| {
+        let in_week = Place::find("learn/missed-writes", Some(10), None).expect("week 10");
+        let in_week = in_week.resume(|activity| finished.contains(&activity.name));
+        let in_introduction = COURSE.next_lesson(finished).map(|lesson| lesson.file.name);
+        [in_introduction, in_week.map(|place| place.activity().name)]
+    };
+    assert_eq!(next(&finished), [Some("learn/term-check"); 2]);
+    finished.push("learn/partitions");
+    assert_eq!(next(&finished), [Some("learn/raft"); 2]);
+}
+
+#[test]
+fn progress_of_1_9_resumes_the_weeks_at_the_same_activity() {
+    let is_new = |name: &str| released(ADDED_AFTER_WEEKS).any(|(added, _)| added == name);
+    let first = Place::first(None).expect("the course has weeks");
+    let places = std::iter::successors(Some(first), |place| place.next());
+    let (added, old): (Vec<_>, Vec<_>) =
+        places.map(Place::activity).partition(|activity| is_new(activity.name));
+    assert_eq!(added.len(), released(ADDED_AFTER_WEEKS).count(), "they play in their weeks");
+    for finished in 0..=old.len() {
+        let next = first.resume(|activity| old[..finished].contains(&activity));
+        assert_eq!(next.map(Place::activity), old.get(finished).copied());
+    }
 }
 
 #[test]

@@ -67,6 +67,7 @@ fn weeks_refer_to_listed_material() {
         }
         assert_eq!(week.activities[0].kind, ActivityKind::Lesson, "week {}", week.number);
         assert!(week.exercise().is_some() && week.more_names().len() <= 4, "week {}", week.number);
+        assert_eq!(week.concepts().len(), 2, "week {}", week.number);
     }
 }
 

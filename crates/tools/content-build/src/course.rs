@@ -1,10 +1,12 @@
 //! The outline of the course. A chapter is a sequence of ordinary lessons.
 
+use quorate_i18n::PerLanguage;
 use serde::Deserialize;
 use toml::Spanned;
 
 use crate::files::{Content, Result, Source, per_language};
 use crate::lesson::{Kind, LessonFile};
+use crate::markdown::{Section, aligned_sections};
 use crate::rust;
 use crate::text::{Line, Text};
 
@@ -47,6 +49,8 @@ struct Chapter {
     summary: Text,
     lessons: Spanned<Vec<Spanned<String>>>,
     #[serde(default)]
+    added_before_weeks: Vec<Spanned<String>>,
+    #[serde(default)]
     added: Vec<Spanned<String>>,
     #[serde(default)]
     related: Vec<String>,
@@ -58,6 +62,8 @@ struct Chapter {
 struct Week {
     title: Text,
     question: Text,
+    #[serde(default)]
+    concepts: Vec<Spanned<String>>,
     #[serde(default)]
     chapters: Vec<Spanned<String>>,
     #[serde(default)]
@@ -107,7 +113,7 @@ impl WeekLab {
 
 impl Chapter {
     fn ids(&self) -> impl Iterator<Item = &Spanned<String>> + Clone {
-        self.lessons.get_ref().iter().chain(&self.added)
+        self.lessons.get_ref().iter().chain(&self.added_before_weeks).chain(&self.added)
     }
 }
 
@@ -130,17 +136,38 @@ pub(crate) fn outline(content: &Content) -> Result<[String; 3]> {
         lab.summary.phrase(),
     );
     let weeks = index.weeks.iter().zip(1..).map(|(it, number)| week(&source, &index, it, number));
+    let glossary = content.read_translations("concepts", "md")?;
+    let concepts = aligned_sections(&glossary)?;
     let notes = [&index.closing].into_iter().chain(&index.weeks);
-    let notes = notes.map(|Week { question, more, practice, .. }| {
-        let exercises = practice.exercises.iter().map(|id| format!("exercise/{id}"));
-        format!(
-            "({}, &{more:?}, Practice {{ exercises: &{:?}, lab: {} }})",
-            question.phrase(),
-            Vec::from_iter(exercises),
-            rust::option(practice.lab.as_ref().map(WeekLab::expression)),
-        )
-    });
-    Ok([course, rust::try_slice(weeks)?, rust::slice(notes)])
+    let notes = notes.map(|week| week_notes(&source, week, &concepts));
+    Ok([course, rust::try_slice(weeks)?, rust::try_slice(notes)?])
+}
+
+fn week_notes(
+    index: &Source,
+    week: &Week,
+    concepts: &[PerLanguage<Section<'_>>],
+) -> Result<String> {
+    let mut titles = Vec::new();
+    for id in &week.concepts {
+        let name = id.get_ref();
+        let Some(concept) = concepts.iter().find(|entry| entry[0].id.as_ref() == Some(name)) else {
+            return Err(index.error(id, format!("concepts.md has no entry `{name}`")));
+        };
+        let title = rust::phrase(concept.each_ref().map(|section| section.title.as_str()));
+        titles.push(format!("({name:?}, {title})"));
+    }
+
+    let exercises = week.practice.exercises.iter().map(|id| format!("exercise/{id}"));
+    Ok(format!(
+        "Notes {{ question: {}, concepts: {}, more: &{:?}, \
+         practice: Practice {{ exercises: &{:?}, lab: {} }} }}",
+        week.question.phrase(),
+        rust::slice(titles),
+        week.more,
+        Vec::from_iter(exercises),
+        rust::option(week.practice.lab.as_ref().map(WeekLab::expression)),
+    ))
 }
 
 fn chapter(index: &Source, chapter: &Chapter) -> Result<String> {
@@ -150,7 +177,7 @@ fn chapter(index: &Source, chapter: &Chapter) -> Result<String> {
     };
     Ok(format!(
         "Chapter {{ id: {:?}, title: {}, summary: {}, lessons: &{:?}, related: &{:?}, \
-         exercise: {:?}, required: {} }}",
+         exercise: {:?}, required: {}, added: {} }}",
         first.get_ref(),
         chapter.title.phrase(),
         chapter.summary.phrase(),
@@ -158,6 +185,7 @@ fn chapter(index: &Source, chapter: &Chapter) -> Result<String> {
         chapter.related,
         chapter.exercise.as_ref().map(|it| &it.0),
         ids.len(),
+        chapter.added.len(),
     ))
 }
 

@@ -150,7 +150,7 @@ pub(crate) fn CourseNavigation() -> Html {
     let note = embedded_storage_warning(Some(&sim.app.route), language).unwrap_or_else(|| {
         html! {
             <p>
-                { tr!(language, "3 to 6 minutes per chapter. Progress is saved in this browser.") }
+                { tr!(language, "3 to 10 minutes per chapter. Progress is saved in this browser.") }
             </p>
         }
     });

@@ -1,10 +1,11 @@
 //! A week's row in the outline, which expands to show what the week plays.
 
-use quorate_catalog::{Activity, ActivityKind, Place, example, full_title};
+use quorate_catalog::{Activity, ActivityKind, Place, Week, example, full_title};
 use quorate_core::{Language, Text, text, tr};
 use yew::{Callback, Event, Html, UseStateHandle, classes, html};
 
 use super::chapter_list::Entry;
+use crate::state::GalleryPage;
 use crate::widgets::{Icon, icon};
 
 pub(super) struct WeekRow<'a> {
@@ -97,6 +98,7 @@ impl WeekRow<'_> {
                 if is_open {
                     <div class="week-details wrap-row">
                         { self.cards(&lessons, exercise.as_ref(), lab.as_ref(), language) }
+                        { concepts(week, language) }
                         { self.optional_practice(language) }
                         { self.see_also(language) }
                         { self.teaching.as_ref().map(|it| it.buttons.clone()) }
@@ -190,6 +192,17 @@ impl WeekRow<'_> {
                 </details>
             }
         }
+    }
+}
+
+fn concepts(week: &Week, language: Language) -> Html {
+    html! {
+        <p class="week-practice wrap-row">
+            <span class="meta">{ tr!(language, "Concepts") }</span>
+            for (id, title) in week.concepts() {
+                <a href={GalleryPage::Concept(id).fragment()}>{ title.as_str(language) }</a>
+            }
+        </p>
     }
 }
 
