@@ -94,8 +94,8 @@ fn retransmit(peer) {
     }
 }
 
-/// A message reaches its receiver, unless one of the two nodes crashes.
-/// zh: 只要收发双方都不宕机，消息终将送达。
+/// A message reaches its receiver, unless one of the two nodes crashes or they stay disconnected.
+/// zh: 只要收发双方都不宕机，也不是一直无法连通，消息终将送达。
 fn eventually_delivery(nodes, event) {
     if event.type !in ["start", "command", "timer", "crash"] { return true; }
     let pending = this.pending ?? [];
