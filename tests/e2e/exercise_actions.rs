@@ -141,3 +141,31 @@ fn each_kind_of_action_in_a_solution_has_a_visible_control_everywhere() {
         }
     }
 }
+
+/// True if the line lies within the window, and nothing covers its first or last row.
+const LINE_IS_IN_VIEW: &str = "
+    const line = document.querySelector('.how-to-act');
+    if (!line) return false;
+    const { left, top, bottom } = line.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => document.elementFromPoint(left + 2, y) === line);";
+
+#[test]
+fn an_exercise_says_how_to_act_until_the_first_action() {
+    let places = [Place::Standalone, Place::Assigned, Place::Embedded, Place::Phone];
+    // The longest task with two runs, and the longest with one.
+    for exercise in ["membership", "one-rotation"] {
+        let column = PageBuilder::new(&format!("?embed=1#/lab?preset=exercise/{exercise}"));
+        let column = std::iter::once_with(|| column.size(312, 480).open());
+        for page in places.into_iter().map(|place| open(exercise, place)).chain(column) {
+            page.wait_until("the line to be in view", LINE_IS_IN_VIEW);
+        }
+    }
+
+    let page = open("forgotten-vote", Place::Standalone);
+    assert_eq!(
+        page.select(".how-to-act").text(),
+        "Select a node, link or message to act on it. You can act while paused."
+    );
+    node_menu(&page, "C", "Crash");
+    page.wait_until("the line to go", "return !document.querySelector('.how-to-act')");
+}

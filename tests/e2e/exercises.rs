@@ -81,6 +81,7 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
     let student = PageBuilder::new(&format!("?speed=1{exercise}")).phone().open();
     student.find("heading", "Two <b>leaders</b>");
     student.wait_until_settled();
+    assert!(student.select(".how-to-act").text().ends_with("You can act while paused."));
     student.select("#stage [data-node=B] .body").click();
     student.find("menuitem", "Isolate").click();
     // Start recording, because the narration may follow the verdict.

@@ -17,6 +17,7 @@ use yew::{
 };
 
 use super::checklist::{goal_rows, limits_line};
+use super::how_to_act::how_to_act;
 use super::submission_form::SolvedExercise;
 use super::{button, next_builtin, open_attempt, reset_attempt, week_place};
 use crate::platform::browser::speech::sentences;
@@ -145,6 +146,9 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
         && student_actions.last().is_some_and(|action| action.at.tick == clock);
     html! {
         <>
+            if student_actions.is_empty() && best_solution.is_none() {
+                { how_to_act(&sim, &exercise.authored_goal.limits) }
+            }
             <div class="task-status stack is-compact">
                 if let Some(solution) = &*best_solution {
                     { success_message(&sim, exercise, solution) }

@@ -5,6 +5,7 @@
 
 mod checklist;
 mod goal;
+mod how_to_act;
 mod lesson_editor;
 mod open;
 mod panel;
