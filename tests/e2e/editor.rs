@@ -74,26 +74,26 @@ fn errors_appear_at_their_line() {
 #[test]
 fn keys_indent_and_undo_without_trapping_the_focus() {
     let page = open_editor("#/editor");
+    // The code must compile. An error's "Line" button appears after a delay, and would come between
+    // the editor and the control that Tab has reached.
     paste(&page, "fn f() {");
     page.key(Key::Enter);
-    page.press("x;");
+    page.press("1;");
     page.key(Key::Enter);
     page.press("}");
-    wait_for_code(&page, "fn f() {\n    x;\n}");
+    wait_for_code(&page, "fn f() {\n    1;\n}");
     page.key(Key::Home);
     page.key(Key::Tab);
-    wait_for_code(&page, "fn f() {\n    x;\n    }");
+    wait_for_code(&page, "fn f() {\n    1;\n    }");
     press_with(&page, COMMAND, 'z');
-    wait_for_code(&page, "fn f() {\n    x;\n}");
-    // Undo does not always leave the cursor in the same place.
-    page.evaluate(&format!("{EDITOR}.gotoLine(3, 0)"));
+    wait_for_code(&page, "fn f() {\n    1;\n}");
     page.key(Key::Escape);
     page.key(Key::Tab);
     page.wait_until("the focus to leave", "return !document.activeElement.closest('.code-area')");
     page.press_shifted(Key::Tab);
     page.key(Key::Enter);
     page.press("//");
-    wait_for_code(&page, "fn f() {\n    x;\n//}");
+    wait_for_code(&page, "fn f() {\n    1;\n//}");
 }
 
 #[test]
