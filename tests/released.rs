@@ -11,7 +11,7 @@
 //! | `rules.txt` | A protocol that is written in Rust and one rule ID, from release 1.5.0 on |
 //! | `weeks.txt` | A lesson of each week of the syllabus, in order, from release 1.1.0 on |
 //! | `variants.txt` | An exercise and the digests that `assignments/variants.rs` checks |
-//! | `progress-*.txt`, from 1.7.0 on | Key and JSON text of a document for `assignments/backups.rs` |
+//! | `progress-*.txt` since 1.7.0 | Key and JSON text of a document for `assignments/backups.rs` |
 //! | `gradebook-*.txt`, `grades-*.csv` | The same for a gradebook, and its spreadsheet |
 //!
 //! Before a release, add scripts that use its new syntax, and append the new runs, rules and
