@@ -134,8 +134,6 @@ impl<'page> Element<'page> {
             let Some((x, y)) = center[0].as_f64().zip(center[1].as_f64()) else {
                 // An effect may be about to reveal the element, or to close a menu that covers it.
                 self.page.flush_effects();
-                // A text that has just opened holds its place until the reader's first input.
-                self.page.evaluate("dispatchEvent(new Event('wheel'))");
                 self.run(async |it| it.click().await);
                 return Some(());
             };

@@ -60,6 +60,26 @@ fn search_finds_a_definition() {
     assert_eq!(page.evaluate(OVERFLOWING_ELEMENTS), json!([]));
 }
 
+/// A screen reader and find-in-page scroll without any input event.
+#[test]
+fn a_restored_position_yields_to_any_scroll() {
+    let page = PageBuilder::new("#/gallery/manual/architecture").size(1280, 800).open();
+    let scroll_until_saved = |top: u32| {
+        page.evaluate(&format!("scrollTo(0, {top})"));
+        page.wait_until("the saved position", &format!("return /^{top},/.test(history.state)"));
+    };
+    page.wait_until("the text", "return document.activeElement.id === 'gallery-heading'");
+    scroll_until_saved(500);
+    page.reload();
+    page.wait_until("the restored position", "return scrollY === 500");
+    page.flush_layout();
+
+    scroll_until_saved(3_000);
+    page.resize(700, 800);
+    page.flush_layout();
+    assert_eq!(page.evaluate("return scrollY > 2000"), true, "a resize should not scroll back");
+}
+
 #[test]
 fn every_answer_is_open_on_paper() {
     let page = PageBuilder::new("#/gallery/faq?section=zab-vs-raft").open();

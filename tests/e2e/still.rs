@@ -163,6 +163,30 @@ fn the_reader_keeps_their_place_when_the_app_draws() {
     }
 }
 
+/// A screen reader and find-in-page scroll without any input event.
+#[test]
+fn the_reader_can_scroll_as_soon_as_the_app_draws() {
+    let page = open_text(PageBuilder::new("#/gallery/protocol/raft"));
+    page.evaluate(&format!("{STILL}.getElementById('why-it-is-correct').scrollIntoView()"));
+
+    // Count frames in the page, because the place is held for only 60 of them.
+    let heading = "document.getElementById('section-normal-operation')";
+    page.evaluate(&format!(
+        "(async () => {{
+            const nextFrame = () => new Promise(requestAnimationFrame);
+            while (document.activeElement.id !== 'gallery-heading') await nextFrame();
+            await nextFrame();
+            {heading}.scrollIntoView();
+            for (let frame = 0; frame < 3; frame++) await nextFrame();
+            window.headingTop = {heading}.getBoundingClientRect().top;
+        }})();
+        release()"
+    ));
+    page.wait_until("the scroll", "return 'headingTop' in window");
+    let top = page.evaluate("return headingTop").as_f64().expect("a number");
+    assert!(top.abs() < 100.0, "the heading is at {top}");
+}
+
 #[test]
 fn a_link_in_a_text_opens_the_next_still_without_a_reload() {
     let page = open_text(PageBuilder::new("#/gallery/concepts"));

@@ -416,10 +416,20 @@
       for (const type of [...INPUT_EVENTS, "hashchange", "beforeprint"]) {
         addEventListener(type, () => hold.abort(), { signal: hold.signal, capture: true });
       }
+      // A screen reader or find-in-page scrolls without an input event. The browser also scrolls
+      // by itself, but only as far as the text has moved within the page.
+      const offset = () => boxOf(matches[0]).top + scrollY;
+      let last = null;
+      const hasReaderScrolled = () =>
+        last !== null && Math.abs(scrollY - last.scrollY) >= Math.abs(offset() - last.offset) + 1;
       const align = (frames) => {
         if (hold.signal.aborted || frames === 0 || !matches[0].isConnected) return hold.abort();
+        if (hasReaderScrolled()) return hold.abort();
         openAnswers();
-        scrollBy(0, boxOf(matches[0]).top - top);
+        const drift = boxOf(matches[0]).top - top;
+        if (Math.abs(drift) >= 1) scrollBy(0, drift);
+        // The app takes the focus when it scrolls to the section, so later scrolls are not its own.
+        if (last || document.activeElement.closest("#gallery")) last = { scrollY, offset: offset() };
         requestAnimationFrame(() => align(frames - 1));
       };
       return align(SETTLING_FRAMES);

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
-use gloo::utils::{document, window};
+use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
@@ -16,7 +16,7 @@ use crate::platform::browser;
 
 /// The pause in scrolling after which the position is saved. Browsers rate-limit the history.
 const SAVE_DELAY_MS: u32 = 200;
-/// Events with which the reader takes over scrolling.
+/// Events with which the reader takes over, even if the page does not scroll.
 const INPUT_EVENTS: [&str; 4] = ["wheel", "pointerdown", "keydown", "click"];
 
 /// Where the reader is. An answer is identified by the ID of its `<summary>`.
@@ -39,7 +39,7 @@ impl Position {
                 open.push(id);
             }
         }
-        Self { top: window().scroll_y().unwrap_or_default(), focused, open }
+        Self { top: scroll_offset(), focused, open }
     }
 
     fn encode(&self) -> String {
@@ -70,11 +70,42 @@ fn answers() -> Vec<(Element, String)> {
     summaries.filter_map(|it| Some((it.parent_element()?, it.id()))).collect()
 }
 
+fn scroll_offset() -> f64 {
+    window().scroll_y().unwrap_or_default()
+}
+
+fn page_height() -> f64 {
+    document_element().scroll_height().into()
+}
+
+/// A scroll offset to maintain until the reader scrolls. Figures appear after the text, so the page
+/// needs several renders to reach its full height.
+#[derive(Clone, Copy)]
+struct Target {
+    top: f64,
+    /// The offset that the last attempt reached.
+    reached: f64,
+    /// The height of the page at the last attempt.
+    height: f64,
+}
+
+impl Target {
+    /// Scrolls as close to `top` as the page allows.
+    fn scroll_to(top: f64) -> Self {
+        window().scroll_to_with_x_and_y(0.0, top);
+        Self { top, reached: scroll_offset(), height: page_height() }
+    }
+
+    /// A screen reader or find-in-page scrolls without an input event. The browser also scrolls by
+    /// itself, but only as far as the page has grown or shrunk.
+    fn has_reader_scrolled(self) -> bool {
+        (scroll_offset() - self.reached).abs() > (page_height() - self.height).abs() + 1.0
+    }
+}
+
 /// Saves the position in the current history entry, for as long as it exists.
 pub(super) struct PositionKeeper {
-    /// The scroll offset to maintain until the reader scrolls. Figures appear after the text, so
-    /// the page needs several renders to reach its full height.
-    target: Rc<Cell<Option<f64>>>,
+    target: Rc<Cell<Option<Target>>>,
     _listeners: Vec<EventListener>,
 }
 
@@ -86,7 +117,9 @@ impl PositionKeeper {
             Some(position) => position.restore(),
             None => open_url(),
         }
-        let (target, fragment) = (Rc::new(Cell::new(saved.map(|it| it.top))), browser::fragment());
+        let target = Rc::new(Cell::new(saved.map(|position| Target::scroll_to(position.top))));
+
+        let fragment = browser::fragment();
         let pending = Rc::clone(&target);
         let save = move || {
             // The URL changes before the page does, and the next entry is not this page's.
@@ -95,9 +128,14 @@ impl PositionKeeper {
             }
         };
         let (delayed_save, timer) = (save.clone(), Cell::new(None));
+        let held = Rc::clone(&target);
         let mut listeners = vec![EventListener::new(&window(), "scroll", move |_| {
+            if held.get().is_some_and(Target::has_reader_scrolled) {
+                held.set(None);
+            }
             timer.set(Some(Timeout::new(SAVE_DELAY_MS, delayed_save.clone())));
         })];
+
         let capture = EventListenerOptions::run_in_capture_phase();
         for name in INPUT_EVENTS {
             let target = Rc::clone(&target);
@@ -110,15 +148,13 @@ impl PositionKeeper {
             listeners
                 .push(EventListener::new_with_options(&window(), name, capture, move |_| save()));
         }
-        let keeper = Self { target, _listeners: listeners };
-        keeper.scroll();
-        keeper
+        Self { target, _listeners: listeners }
     }
 
     /// Scrolls to the restored position, unless the reader has moved on.
     pub(super) fn scroll(&self) {
-        if let Some(top) = self.target.get() {
-            window().scroll_to_with_x_and_y(0.0, top);
+        if let Some(target) = self.target.get() {
+            self.target.set(Some(Target::scroll_to(target.top)));
         }
     }
 }
