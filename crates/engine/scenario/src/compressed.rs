@@ -49,16 +49,26 @@ pub fn is_compressed(text: &str) -> bool {
 
 /// Compresses a link that has more than `readable_max` characters, if the codec is installed and
 /// compression helps. Otherwise, returns the link itself. The result may still be too long.
+///
+/// A link with an [emoticon](deflate::has_emoticon) is compressed at any length. A custom
+/// protocol's code cannot be respelled instead, because assignment versions depend on its text.
 #[must_use]
 pub fn shorten(link: String, readable_max: usize) -> String {
     let Some(codec) = CODEC.get() else { return link };
-    if link.len() <= readable_max || link.len() > EXPANDED_LINK_CHARACTERS_MAX {
+    let has_emoticon = deflate::has_emoticon(&link);
+    if (link.len() <= readable_max && !has_emoticon) || link.len() > EXPANDED_LINK_CHARACTERS_MAX {
         return link;
     }
     let compressed = (codec.compress)(&link);
     // A custom protocol's code is already compressed. Saving a few percent of such a link does not
     // justify hiding its actions, unless the link is unusable otherwise.
-    let length_max = if link.len() > LINK_CHARACTERS_MAX { link.len() } else { link.len() * 3 / 4 };
+    let length_max = if link.len() > LINK_CHARACTERS_MAX {
+        link.len()
+    } else if has_emoticon {
+        LINK_CHARACTERS_MAX
+    } else {
+        link.len() * 3 / 4
+    };
     if compressed.len() <= length_max { compressed } else { link }
 }
 
@@ -75,7 +85,7 @@ pub(crate) fn read(text: &str) -> Result<String, BoxedError> {
 }
 
 fn compress(link: &str) -> String {
-    format!("{PREFIX}{}{SUFFIX}", deflate::pack(link.as_bytes(), Framing::Zlib))
+    format!("{PREFIX}{}{SUFFIX}", deflate::pack_for_link(link.as_bytes()))
 }
 
 fn expand(text: &str) -> Result<String, BoxedError> {

@@ -10,6 +10,14 @@ use miniz_oxide::inflate::{
 
 /// Links contain the packed code of a custom protocol, so another level would change them.
 const LEVEL: u8 = 9;
+/// The level whose output has the least in common with that of [`LEVEL`].
+const FAST_LEVEL: u8 = 1;
+const ZLIB_HEADER_BYTES: usize = 2;
+/// A stored block without content (RFC 1951, section 3.2.4).
+const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xff, 0xff];
+/// Those of Moodle's default emoticons that a link can contain. Its filter replaces them with
+/// images, even inside a URL.
+const EMOTICONS: [&str; 4] = ["8-o", "xx-P", "8-.", "V-."];
 
 /// What surrounds the compressed data.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -38,7 +46,31 @@ pub fn pack(data: &[u8], framing: Framing) -> String {
     })
 }
 
-/// Reverses [`pack`].
+/// Like [`pack`] with [`Framing::Zlib`], but avoids [emoticons](has_emoticon), also where a period
+/// follows the text. In very long data, one can remain.
+#[must_use]
+pub fn pack_for_link(data: &[u8]) -> String {
+    for level in [LEVEL, FAST_LEVEL] {
+        let mut compressed = compress_to_vec_zlib(data, level);
+        // Base64 encodes three bytes at a time, so each empty block respells all that follows it.
+        for _ in 0..3 {
+            let text = URL_SAFE_NO_PAD.encode(&compressed);
+            if !has_emoticon(&format!("{text}.")) {
+                return text;
+            }
+            compressed.splice(ZLIB_HEADER_BYTES..ZLIB_HEADER_BYTES, EMPTY_BLOCK);
+        }
+    }
+    pack(data, Framing::Zlib)
+}
+
+/// True if Moodle's emoticon filter would break the link.
+#[must_use]
+pub fn has_emoticon(link: &str) -> bool {
+    EMOTICONS.iter().any(|emoticon| link.contains(emoticon))
+}
+
+/// Reverses [`pack`] and [`pack_for_link`].
 ///
 /// # Errors
 /// Fails if the text is damaged, or as soon as the output exceeds `bytes_max`.

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use quorate_core::Language;
 use quorate_scenario::compressed::{install, is_compressed, shorten};
-use quorate_scenario::deflate::{Framing, pack};
+use quorate_scenario::deflate::{Framing, pack, pack_for_link, unpack};
 use quorate_scenario::limits::{ACTIONS_MAX, EXPANDED_LINK_CHARACTERS_MAX, LINK_CHARACTERS_MAX};
 use quorate_scenario::{LinkUse, NoLink, Scenario, decode, link, typed_text, usable_link};
 
@@ -39,6 +39,37 @@ fn only_long_links_are_compressed() {
     assert_eq!(read(&shorten(long.clone(), long.len() - 1)), Ok(lesson()));
     let incompressible = "1.still.n3~400.X.L.S5~1000.cut.A-BC~3200.end";
     assert_eq!(shorten(incompressible.to_owned(), 0), incompressible);
+}
+
+#[test]
+fn packed_data_changes_only_to_avoid_an_emoticon() {
+    let has_emoticon = |text: &str| {
+        ["8-o", "xx-P", "8-.", "V-."]
+            .iter()
+            .any(|emoticon| format!("{text}.end").contains(emoticon))
+    };
+    let mut respelled = 0;
+    for seed in 1..150_u32 {
+        let numbers =
+            (0..2_000).map(|n: u32| (n * n + seed).wrapping_mul(2_654_435_761).to_string());
+        let data = numbers.collect::<String>().into_bytes();
+        let plain = pack(&data, Framing::Zlib);
+        let text = pack_for_link(&data);
+        assert!(!has_emoticon(&text), "seed {seed}");
+        assert_eq!(text != plain, has_emoticon(&plain), "seed {seed}");
+        assert_eq!(unpack(&text, Framing::Zlib, data.len()), Ok(data), "seed {seed}");
+        respelled += usize::from(text != plain);
+    }
+    assert!(respelled > 0);
+}
+
+#[test]
+fn short_link_with_an_emoticon_is_compressed() {
+    install();
+    let link = "1.custom.n3.code8-oAbc~100.end";
+    let compressed = shorten(link.to_owned(), LINK_CHARACTERS_MAX);
+    let data = compressed.strip_prefix("z1.").and_then(|rest| rest.strip_suffix(".end"));
+    assert_eq!(unpack(data.expect(&compressed), Framing::Zlib, 100), Ok(link.into()));
 }
 
 /// A scenario whose ordinary link has exactly this length.

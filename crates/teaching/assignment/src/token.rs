@@ -89,7 +89,7 @@ impl Document {
     }
 
     pub(crate) fn encode(self, value: &impl Serialize) -> String {
-        let data = deflate::pack(&to_json(value), Framing::Zlib);
+        let data = deflate::pack_for_link(&to_json(value));
         format!("{}{VERSION}.{data}{SUFFIX}", self.prefix())
     }
 
