@@ -124,6 +124,9 @@ pub(super) fn grade(
             changes(&preview, globals).iter().for_each(|text| warning(text));
             note(&globals.render(preview.text()));
             preview.caveat(globals.language).into_iter().for_each(note);
+            if let Some(advice) = format.upload_advice(globals.language) {
+                note(advice);
+            }
         }
         note(&tally);
         note(&summary(&gradebook, globals));

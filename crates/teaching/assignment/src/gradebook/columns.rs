@@ -26,24 +26,34 @@ pub(super) const COMMENT_TITLES: &str =
 
 /// Returns the column for the first of the space-separated `names` that occurs as a title.
 pub(super) fn find(titles: &[String], names: &str) -> Option<usize> {
-    let letters = |title: &String| title.to_lowercase().replace(|it: char| !it.is_alphabetic(), "");
-    let titles: Vec<String> = titles.iter().map(letters).collect();
+    let titles: Vec<String> = titles.iter().map(|title| letters(title)).collect();
     names.split(' ').find_map(|name| titles.iter().position(|title| title == name))
+}
+
+/// Returns every column with one of the space-separated `names`. An imported export and a newer
+/// worksheet can each have one.
+pub(super) fn find_all(titles: &[String], names: &str) -> Vec<usize> {
+    let columns = (0..titles.len()).filter(|&column| {
+        let title = letters(&titles[column]);
+        names.split(' ').any(|name| name == title)
+    });
+    columns.collect()
+}
+
+fn letters(title: &str) -> String {
+    title.to_lowercase().replace(|character: char| !character.is_alphabetic(), "")
 }
 
 /// The columns of a Moodle grading worksheet.
 pub(super) struct Worksheet {
     participant: usize,
-    pub(super) grade: usize,
 }
 
 impl Worksheet {
     pub(super) fn find(titles: &[String]) -> Option<Self> {
         find(titles, MAXIMUM_TITLES)?;
-        Some(Self {
-            participant: find(titles, "identifier 识别码 标识符 id")?,
-            grade: find(titles, GRADE_TITLES)?,
-        })
+        find(titles, GRADE_TITLES)?;
+        Some(Self { participant: find(titles, "identifier 识别码 标识符 id")? })
     }
 }
 

@@ -170,7 +170,7 @@ impl Extraction {
         files.sort_by_key(|(index, input, _)| (input.role != InputRole::Scores, *index));
         let entries = files.iter().flat_map(|(_, _, table)| &table.entries);
         let submitted_ids = entries.filter_map(Entry::submitted_id).collect();
-        for (_, input, table) in &mut files {
+        for (position, input, table) in &mut files {
             let EntryTable { titles, entries, .. } = table;
             let mut column = None;
             if !titles.is_empty() && !entries.iter().all(|entry| entry.is_restored) {
@@ -178,7 +178,7 @@ impl Extraction {
                 all.notes.push(input.label(&id_column_note(titles, column, &links)));
                 describe_rows(titles, column, entries, &links);
             }
-            describe_grades(table, &links);
+            describe_grades(table, *position, &links);
             find_signs(table, column, links.published.student_copy().total());
         }
         mark_later_responses(&mut Vec::from_iter(files.iter_mut().map(|it| &mut it.2)), &links);

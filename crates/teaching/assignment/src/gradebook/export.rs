@@ -5,10 +5,10 @@
 //! `process_gradebook_upload.js` in Canvas and `grade/import/csv/classes/load_data.php` in Moodle.
 
 use csv::QuoteStyle;
-use quorate_core::{Phrase, phrase, text, tr};
+use quorate_core::{Language, Phrase, phrase, text, tr};
 
 use super::alignment::columns_to_record;
-use super::columns::{COMMENT_TITLES, Worksheet, find};
+use super::columns::{COMMENT_TITLES, GRADE_TITLES, Worksheet, find_all};
 use super::decisions::{column_key, is_ignored};
 use super::identity::unquote;
 use super::links::Work;
@@ -39,6 +39,24 @@ pub enum CsvFormat {
     Canvas,
 }
 
+impl CsvFormat {
+    /// Says what the teacher must do so that the LMS accepts every row of the export.
+    #[must_use]
+    pub fn upload_advice(self, language: Language) -> Option<&'static str> {
+        match self {
+            // The option is quoted from Moodle's language packs.
+            Self::Moodle => Some(tr!(
+                language,
+                "Before each export, download a fresh grading worksheet from Moodle and add it to \
+                 the submissions. When you upload the grades, select “Allow updating records that \
+                 have been modified more recently in Moodle than in the spreadsheet.” Otherwise, \
+                 Moodle can skip students without a warning."
+            )),
+            Self::Full | Self::Canvas => None,
+        }
+    }
+}
+
 /// The columns of a full export in which the teacher can enter decisions.
 pub(super) const DECISION_COLUMNS: [(Decision, &Phrase<0>); 5] = [
     (Decision::Student, phrase!("Assign to student")),
@@ -62,7 +80,7 @@ impl Gradebook {
             if format == CsvFormat::Full { QuoteStyle::NonNumeric } else { QuoteStyle::Necessary };
         let mut comments = Vec::new();
         if format == CsvFormat::Moodle {
-            comments.extend(find(&self.columns, COMMENT_TITLES));
+            comments.extend(find_all(&self.columns, COMMENT_TITLES));
             comments.push(records[0].len() - 1);
         }
         write_csv(records, quote_style, &comments)
@@ -246,18 +264,21 @@ impl Gradebook {
     }
 
     fn moodle_records(&self) -> Vec<Vec<String>> {
-        let worksheet = Worksheet::find(&self.columns);
-        let comments = find(&self.columns, COMMENT_TITLES);
+        let is_worksheet = Worksheet::find(&self.columns).is_some();
+        let grades = find_all(&self.columns, GRADE_TITLES);
+        let comments = find_all(&self.columns, COMMENT_TITLES);
         let records = self.exportable_rows().filter(|row| row.final_grade().is_some()).map(|row| {
             let feedback = self.lms_comment(row);
             let mut record = row.cells.clone();
-            if let Some(worksheet) = &worksheet {
-                record[worksheet.grade] = final_grade(row);
+            if is_worksheet {
+                for &column in &grades {
+                    record[column] = final_grade(row);
+                }
             }
-            if let Some(column) =
-                comments.filter(|_| worksheet.is_some() || !row.lms.maximum.is_empty())
-            {
-                record[column].clone_from(&feedback);
+            if is_worksheet || !row.lms.maximum.is_empty() {
+                for &column in &comments {
+                    record[column].clone_from(&feedback);
+                }
             }
             record.extend([row.student_id.clone(), final_grade(row), feedback]);
             record

@@ -1,6 +1,7 @@
 //! Reads what a roster says about the grades that are already in the LMS.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +12,7 @@ use super::export::CANVAS_COLUMNS;
 use super::identity::is_number;
 use super::links::LinkReader;
 use super::stored::SEPARATOR;
+use super::worksheet::WorksheetRow;
 use crate::points::Points;
 use crate::table::{fold_title, name_columns};
 
@@ -36,6 +38,9 @@ pub(super) struct LmsEntry {
     /// True if the entry is from a roster, which takes precedence over an earlier export.
     #[serde(skip)]
     pub(super) is_current: bool,
+    /// The row itself, if the roster is a Moodle worksheet.
+    #[serde(skip)]
+    pub(super) worksheet_row: Option<Rc<WorksheetRow>>,
 }
 
 /// Whether a table has a column for this assignment's grades.
@@ -54,8 +59,17 @@ impl LmsEntry {
         self.grade.eq_ignore_ascii_case("EX")
     }
 
-    /// Combines one student's rows. If they disagree, the text lists every value.
+    /// Combines one student's rows. A newer Moodle worksheet replaces an older one. If the other
+    /// rows disagree, the text lists every value.
     pub(super) fn merge(entries: &[&Self]) -> Self {
+        let rows = entries.iter().filter_map(|entry| entry.worksheet_row.as_deref());
+        let newest = WorksheetRow::newest(rows.collect());
+        let mut entries = entries.to_vec();
+        entries.retain(|entry| match (newest, &entry.worksheet_row) {
+            (Some(newest), Some(row)) => !newest.replaces(row),
+            _ => true,
+        });
+
         let rank = |it: &Self| (it.column, it.is_current);
         let (column, is_current) = entries.iter().map(|it| rank(it)).max().unwrap_or_default();
         let best = || entries.iter().filter(|it| rank(it) == (column, is_current));
@@ -69,6 +83,7 @@ impl LmsEntry {
                 .any(|it| it.may_have_submitted && (it.is_current || !is_current)),
             is_locked: best().any(|it| it.is_locked),
             is_current,
+            worksheet_row: newest.cloned().map(Rc::new),
         }
     }
 }
@@ -82,8 +97,9 @@ fn values(cells: &[String], columns: &[usize]) -> String {
     join(columns.iter().filter_map(|column| cells.get(*column)))
 }
 
-/// Fills in the LMS entry of each row that has none from an earlier export.
-pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
+/// Fills in the LMS entry of each row that has none from an earlier export. `position` is that of
+/// the table's file among the inputs.
+pub(super) fn describe_grades(table: &mut EntryTable, position: usize, links: &LinkReader<'_>) {
     let EntryTable { titles, maximums, entries, .. } = table;
     if titles.is_empty() || entries.iter().all(|entry| entry.lms.is_some()) {
         return;
@@ -103,7 +119,12 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
         || maximums.iter().any(|cell| cell.starts_with(|it: char| it.is_ascii_digit()))
         || (!has_links && has_canvas_assignments(titles, entries))
         || (!has_links && titles.iter().any(|title| is_grade_item(title)));
-    for Entry { lms, cells, is_imported, .. } in entries {
+    for entry in entries {
+        let mut worksheet_row = None;
+        if is_worksheet && !entry.is_imported {
+            worksheet_row = WorksheetRow::read(titles, entry, position, links).map(Rc::new);
+        }
+        let Entry { lms, cells, is_imported, .. } = entry;
         let has_excuse = cells.iter().any(|cell| cell.eq_ignore_ascii_case("EX"));
         lms.get_or_insert_with(|| LmsEntry {
             column: match grades[..] {
@@ -120,6 +141,7 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
             may_have_submitted: is_worksheet && !denies_submission(cells),
             is_locked: is_worksheet && is_locked(cells, changeable, maximum),
             is_current: !*is_imported,
+            worksheet_row,
         });
     }
 }

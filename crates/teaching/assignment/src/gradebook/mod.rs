@@ -46,6 +46,7 @@ mod stored;
 mod time;
 mod unassigned;
 mod undo;
+mod worksheet;
 
 use std::collections::BTreeMap;
 

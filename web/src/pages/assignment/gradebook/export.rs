@@ -106,6 +106,9 @@ fn preview_dialog(
             if let Some(caveat) = preview.caveat(language) {
                 <p class="note">{ caveat }</p>
             }
+            if let Some(advice) = format.upload_advice(language) {
+                <p>{ advice }</p>
+            }
             if !preview.changes.is_empty() {
                 <section class="review-list">
                     <h3>{ tr!(language, "Changes to existing entries") }</h3>
