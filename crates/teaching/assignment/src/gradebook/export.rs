@@ -10,6 +10,7 @@ use quorate_core::{Language, Phrase, phrase, text, tr};
 use super::alignment::columns_to_record;
 use super::columns::{COMMENT_TITLES, GRADE_TITLES, Worksheet, find_all};
 use super::decisions::{column_key, is_ignored};
+use super::feedback::escape_html;
 use super::identity::unquote;
 use super::links::Work;
 use super::mark::is_free_text;
@@ -116,7 +117,7 @@ impl Gradebook {
             .collect()
     }
 
-    fn decided(&self, row: &Row, decision: Decision) -> String {
+    pub(super) fn decided(&self, row: &Row, decision: Decision) -> String {
         row.keys.get(decision, &self.decisions).unwrap_or_default().to_owned()
     }
 
@@ -171,30 +172,6 @@ impl Gradebook {
         let keys = decisions.flat_map(|decision| row.keys.of(decision));
         let keys = keys.chain(ignored_columns.iter().map(column_key));
         keys.filter_map(|key| all.get(&key).map(|history| (key, history.clone()))).collect()
-    }
-
-    /// Explains where the student lost points. The text is suitable for showing to the student.
-    fn feedback(&self, row: &Row) -> String {
-        let comment = Some(self.decided(row, Decision::Comment)).filter(|it| !it.trim().is_empty());
-        if row.total_override.is_some() {
-            return comment.unwrap_or_default();
-        }
-        let reason =
-            if let RowStatus::Rejected(it) = &row.status { Some(it.clone()) } else { None };
-        let marks = (1_usize..).zip(row.marks.iter().zip(&self.items));
-        let deductions = marks.filter(|(_, (mark, task))| mark.points < task.points);
-        let lines = deductions.map(|(number, (mark, task))| {
-            let status = mark.status.label().as_str(self.language);
-            let score = format!("{}/{}", mark.points, task.points);
-            let line = tr!(self.language, "Item {number}: {score} ({status}).");
-            format!("{line} {}", mark.reason).trim_end().to_owned()
-        });
-        comment.into_iter().chain(reason).chain(lines).collect::<Vec<_>>().join(" / ")
-    }
-
-    /// Returns the feedback or, if there is none, the existing comment, which a blank would clear.
-    pub(super) fn lms_comment(&self, row: &Row) -> String {
-        Some(self.feedback(row)).filter(|it| !it.is_empty()).unwrap_or(row.lms.comment.clone())
     }
 
     fn titles(&self, titles: &[&'static Phrase<0>]) -> Vec<String> {
@@ -268,7 +245,7 @@ impl Gradebook {
         let grades = find_all(&self.columns, GRADE_TITLES);
         let comments = find_all(&self.columns, COMMENT_TITLES);
         let records = self.exportable_rows().filter(|row| row.final_grade().is_some()).map(|row| {
-            let feedback = self.lms_comment(row);
+            let feedback = escape_html(&self.moodle_comment(row));
             let mut record = row.cells.clone();
             if is_worksheet {
                 for &column in &grades {
@@ -277,9 +254,11 @@ impl Gradebook {
             }
             if is_worksheet || !row.lms.maximum.is_empty() {
                 for &column in &comments {
-                    record[column].clone_from(&feedback);
+                    // Moodle's download drops the tag, but turns the line feed into spaces.
+                    record[column] = feedback.replace('\n', "<br>\n");
                 }
             }
+            // This column is for Moodle's grade import, which adds the `<br>` tags itself.
             record.extend([row.student_id.clone(), final_grade(row), feedback]);
             record
         });

@@ -9,6 +9,7 @@ use super::columns::{COMMENT_TITLES, GRADE_TITLES, MAXIMUM_TITLES, find};
 use super::conflicts::{combine, distinct};
 use super::entry::{Entry, EntryTable};
 use super::export::CANVAS_COLUMNS;
+use super::feedback::unescape_html;
 use super::identity::is_number;
 use super::links::LinkReader;
 use super::stored::SEPARATOR;
@@ -133,7 +134,11 @@ pub(super) fn describe_grades(table: &mut EntryTable, position: usize, links: &L
                 _ => GradeColumn::Found,
             },
             grade: values(cells, &grades),
-            comment: values(cells, &comments),
+            comment: if is_worksheet {
+                values(cells, &comments)
+            } else {
+                unescape_html(&values(cells, &comments))
+            },
             maximum: match maximum.filter(|_| is_worksheet) {
                 Some(column) => values(cells, &[column]),
                 None => values(maximums, &grades),

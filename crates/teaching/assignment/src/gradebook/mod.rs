@@ -25,6 +25,7 @@ mod copies;
 mod decisions;
 mod entry;
 mod export;
+mod feedback;
 mod groups;
 mod identity;
 mod import;

@@ -4,12 +4,12 @@ use quorate_core::{Language, Text, phrase, text, tr};
 use serde::Serialize;
 
 use super::conflicts::distinct;
+use super::feedback::visible;
 use super::identity::single_line;
 use super::lms::{GradeColumn, is_points};
 use super::{CsvFormat, Gradebook, Row};
 use crate::error::excerpt;
 use crate::points::Points;
-use crate::table::WORD_JOINER;
 
 /// A comparison of an export with the roster. Each student is in exactly one of the counts.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -85,6 +85,9 @@ impl Change {
     #[must_use]
     pub fn describe(&self, language: Language) -> String {
         let phrase = match self.field {
+            ChangedField::Comment if self.new.is_empty() => {
+                return tr!(language, "The comment “{old}” is removed.", old = self.old);
+            }
             ChangedField::Grade => phrase!("The grade changes from {old} to {new}.", old, new),
             ChangedField::Comment => {
                 phrase!("The comment “{old}” is replaced with “{new}”", old, new)
@@ -120,10 +123,13 @@ impl Gradebook {
                     preview.changes.push(change(ChangedField::Grade, old, grade.to_string()));
                 }
             }
-            let (old, new) = (&row.lms.comment, self.lms_comment(row));
-            let visible = |text: &str| single_line(&text.replace(WORD_JOINER, ""));
-            if format != CsvFormat::Canvas && !old.is_empty() && visible(old) != visible(&new) {
-                preview.changes.push(change(ChangedField::Comment, old, new));
+
+            // A download does not keep the line breaks, so only the words are compared.
+            let old = visible(&row.lms.comment);
+            let new = visible(&self.moodle_comment(row));
+            let has_changed = old.replace(' ', "") != new.replace(' ', "");
+            if format != CsvFormat::Canvas && !old.is_empty() && has_changed {
+                preview.changes.push(change(ChangedField::Comment, &old, new));
             }
         }
         preview
