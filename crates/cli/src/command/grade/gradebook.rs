@@ -35,7 +35,7 @@ struct GradebookReport<'a> {
     items: Vec<ItemReport<'a>>,
     columns: &'a [String],
     students: Vec<StudentReport<'a>>,
-    notes: &'a [String],
+    notes: Vec<String>,
     submissions: Tally,
     warnings: Vec<String>,
     export: ExportPreview,
@@ -216,6 +216,7 @@ fn warnings(gradebook: &Gradebook) -> Vec<String> {
         .to_owned()
     });
     notes
+        .chain(gradebook.unused_edits())
         .chain(groups::describe(gradebook))
         .chain(gradebook.export_warnings())
         .chain(help)
@@ -266,7 +267,7 @@ fn report(gradebook: &Gradebook) -> GradebookReport<'_> {
             .collect(),
         columns: gradebook.columns(),
         students: students.collect(),
-        notes: gradebook.notes(),
+        notes: [gradebook.notes(), &gradebook.unused_edits()].concat(),
         submissions: Tally::of(gradebook.rows()),
         warnings: gradebook.export_warnings(),
         export: gradebook.export_preview(CsvFormat::Moodle),

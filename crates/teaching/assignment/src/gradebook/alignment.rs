@@ -301,6 +301,15 @@ impl Misalignment {
     }
 }
 
+/// Lists the first of the rows that a message is about.
+pub(super) fn list_places<'a>(places: impl Iterator<Item = &'a str>, language: Language) -> String {
+    let mut places = Vec::from_iter(places.take(NAMED_ROWS_MAX + 1));
+    if let Some(excess) = places.get_mut(NAMED_ROWS_MAX) {
+        *excess = "…";
+    }
+    places.join(tr!(language, ", "))
+}
+
 /// Returns the misaligned rows of a file, if it has any.
 pub(super) fn check(rows: &[ShownRow<'_>], language: Language) -> Option<Misalignment> {
     let mut found = Misalignment::default();
@@ -308,9 +317,7 @@ pub(super) fn check(rows: &[ShownRow<'_>], language: Language) -> Option<Misalig
     let displaced = found.add_displaced(rows);
 
     let count = found.rows.len();
-    let named = found.rows.iter().take(NAMED_ROWS_MAX).map(|index| rows[*index].place.as_str());
-    let lines = Vec::from_iter(named.chain((count > NAMED_ROWS_MAX).then_some("…")));
-    let lines = lines.join(tr!(language, ", "));
+    let lines = list_places(found.rows.iter().map(|index| rows[*index].place.as_str()), language);
     found.message = match copied {
         Some([one, other]) => tr!(
             language,

@@ -143,7 +143,7 @@ impl Gradebook {
     }
 
     /// The version is left out, because a decision about it concerns more than one student.
-    fn keys_before_grading(&self, row: &Row) -> DecisionKeys {
+    pub(super) fn keys_before_grading(&self, row: &Row) -> DecisionKeys {
         let answers = row.submission.as_ref().map(|work| self.scorer.answer_keys(work));
         DecisionKeys { answers: answers.unwrap_or_default(), versions: None, ..row.keys.clone() }
     }

@@ -363,13 +363,6 @@ impl Extraction {
         let (origin, language) = (entry.source.origin.clone(), links.language);
         let message = |phrase: &Phrase<1>| phrase.format(language, [&origin]);
         if let Some(record) = &record {
-            self.notes.extend(columns.has_unused_edits(cells, record).then(|| {
-                message(phrase!(
-                    "{origin}: Changes to “Student ID” and “Feedback” are not imported. Use \
-                     “Assign to student” and “Comment for the student”.",
-                    origin
-                ))
-            }));
             entry.lms.clone_from(&record.lms);
             entry.is_restored = true;
         } else if entry.is_imported {

@@ -13,6 +13,7 @@ use super::decisions::{column_key, is_ignored};
 use super::feedback::escape_html;
 use super::identity::unquote;
 use super::links::Work;
+use super::lms::own_columns;
 use super::mark::is_free_text;
 use super::record::Record;
 use super::signs::Column;
@@ -127,6 +128,7 @@ impl Gradebook {
         &self,
         row: &Row,
         identifying_cells: Vec<(String, String)>,
+        lms_cells: [Vec<(String, String)>; 2],
         histories: &Histories,
     ) -> Vec<String> {
         let entry = row.entry.map(|entry| &self.entries[entry]);
@@ -144,6 +146,8 @@ impl Gradebook {
         let record = Record {
             histories: self.histories(row, &ignored_columns, histories),
             identifying_cells,
+            lms_cells,
+            assignment: Some((self.scorer.copy.id.clone(), self.title().to_owned())),
             ignored_columns,
             student: student
                 .filter(|it| it.is_listed() || entry.is_none())
@@ -215,6 +219,7 @@ impl Gradebook {
         let mut saved = SavedDecisions::parse(&self.decisions);
         saved.record(Salt::default());
         let identifying = columns_to_record(&self.columns, &self.rows);
+        let lms_columns = own_columns(&self.columns, &self.rows, self.title());
         let name_title = fold_title(tr!(self.language, "Student name"));
         let records = self.rows.iter().map(|row| {
             let is_pending = row.needs_scoring();
@@ -230,11 +235,11 @@ impl Gradebook {
             record.extend([missing.join(" "), self.row_notes(row).join(" "), self.feedback(row)]);
             let answer = |item: usize| row.marks.get(item)?.text.clone();
             record.extend(free_text().map(|(item, _)| answer(item).unwrap_or_default()));
+            let titled = |&column: &usize| (fold_title(&header[column]), row.cells[column].clone());
             let mut cells = vec![(name_title.clone(), row.name.clone())];
-            for &column in &identifying {
-                cells.push((fold_title(&header[column]), row.cells[column].clone()));
-            }
-            record.extend(self.review_cells(row, cells, &saved.histories));
+            cells.extend(identifying.iter().map(titled));
+            let lms_cells = lms_columns.each_ref().map(|kind| kind.iter().map(titled).collect());
+            record.extend(self.review_cells(row, cells, lms_cells, &saved.histories));
             record
         });
         [header.clone()].into_iter().chain(records).collect()

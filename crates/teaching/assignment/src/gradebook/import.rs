@@ -12,7 +12,6 @@ use super::record::Record;
 use crate::error::{Error, excerpt};
 use crate::history::Histories;
 use crate::points::Points;
-use crate::submission::normalize_id;
 use crate::table::{TableRow, escape_formulas, fold_title, unescape_formulas};
 
 pub(crate) static MISSING_COLUMN: &Phrase<1> = phrase!(
@@ -38,15 +37,15 @@ pub(super) struct ExportedColumns {
     pub(super) errors: Vec<Error>,
     status: Option<usize>,
     submission: Option<usize>,
-    grade: Option<usize>,
-    final_grade: Option<usize>,
+    pub(super) grade: Option<usize>,
+    pub(super) final_grade: Option<usize>,
     pub(super) student_id: Option<usize>,
     pub(super) student_name: Option<usize>,
-    feedback: Option<usize>,
+    pub(super) feedback: Option<usize>,
     record: Option<usize>,
     decisions: [Option<usize>; DECISION_COLUMNS.len()],
     /// The position of each score column, by item ID.
-    scores: BTreeMap<String, usize>,
+    pub(super) scores: BTreeMap<String, usize>,
 }
 
 struct ColumnFinder<'a> {
@@ -109,6 +108,18 @@ fn is_numbered(title: &str) -> bool {
 
 fn cell(cells: &[String], column: Option<usize>) -> &str {
     column.and_then(|it| cells.get(it)).map_or("", String::as_str)
+}
+
+/// Returns the text of a cell if the teacher has changed it, and not just a spreadsheet program.
+pub(super) fn edit(cells: &[String], column: Option<usize>, exported: &str) -> Option<String> {
+    let text = unescape_formulas(cell(cells, Some(column?)));
+    let is_same_number = Points::parse(&text).is_some_and(|it| Some(it) == Points::parse(exported))
+        || is_rounded(&text, exported)
+        || (is_number(&text) && text == exported.trim_start_matches('0'));
+    // The CSV reader decodes this entity.
+    let exported = exported.trim().replace("&amp;", "&");
+    let is_same_text = escape_formulas(&text) == escape_formulas(&exported);
+    (!is_same_text && !is_same_number).then_some(text)
 }
 
 impl ExportedColumns {
@@ -197,28 +208,9 @@ impl ExportedColumns {
         scores.collect()
     }
 
-    /// True if the teacher edited a cell that is not imported.
-    pub(super) fn has_unused_edits(&self, cells: &[String], record: &Record) -> bool {
-        [self.student_id, self.feedback].iter().zip(&record.read_only).any(|(column, exported)| {
-            let cell = column.and_then(|column| cells.get(column));
-            cell.is_some_and(|text| {
-                normalize_id(text) != normalize_id(&escape_formulas(exported))
-                    && !is_rounded(text, exported)
-            })
-        })
-    }
-
     /// Adds a row's decisions to `imported`.
     pub(super) fn import(&self, cells: &[String], record: &Record, imported: &mut Import) {
-        let edit = |column: Option<usize>, exported: &str| {
-            let text = unescape_formulas(cell(cells, Some(column?)));
-            let is_same_number = Points::parse(&text)
-                .is_some_and(|it| Some(it) == Points::parse(exported))
-                || is_rounded(&text, exported)
-                || (is_number(&text) && text == exported.trim_start_matches('0'));
-            let is_same_text = escape_formulas(&text) == escape_formulas(exported.trim());
-            (!is_same_text && !is_same_number).then_some(text)
-        };
+        let edit = |column, exported: &str| edit(cells, column, exported);
         let histories = &record.histories;
         for column in &record.ignored_columns {
             imported.decisions.ignore_column(column, histories);
@@ -251,22 +243,51 @@ impl ExportedColumns {
                 imported.attempts.entry(student).or_default().push(attempt);
             }
         }
-        // An edited grade is an override, unless it merely adds up the scores. A row without a
-        // submission has no item scores to edit, so their sum becomes its grade.
-        let scores: Vec<_> = self.scores(cells).into_iter().map(|(_, score)| score).collect();
-        let sum: Option<Points> = scores.iter().map(|score| Points::parse(score)).sum();
-        let lacks_items = keys.answers.is_empty();
-        let grade = edit(self.grade, &record.grade)
-            .filter(|it| lacks_items || sum.is_none() || Points::parse(it) != sum);
-        let grades = grade.into_iter().chain(edit(self.final_grade, &record.final_grade));
-        let mut grades: Vec<_> = grades.filter(|it| !it.is_empty()).collect();
-        if grades.is_empty() && lacks_items && !scores.is_empty() {
-            grades.push(sum.map_or_else(|| scores.join(" + "), |it| it.to_string()));
-        }
-        for grade in grades {
-            let exported = record.decision(Decision::Total);
+        let exported = record.decision(Decision::Total);
+        for grade in self.edited_grades(cells, record) {
             imported.decisions.add(keys, histories, Decision::Total, exported, Some(&grade));
         }
+    }
+
+    /// Returns the overrides that follow from *Grade* and *Grade for the LMS*. An empty text
+    /// withdraws the exported override.
+    fn edited_grades(&self, cells: &[String], record: &Record) -> Vec<String> {
+        let filled = |column, exported| edit(cells, column, exported).filter(|it| !it.is_empty());
+        let grade = filled(self.grade, &record.grade);
+        let final_grade = filled(self.final_grade, &record.final_grade);
+        let scores: Vec<_> = self.scores(cells).into_iter().map(|(_, score)| score).collect();
+        let sum: Option<Points> = scores.iter().map(|score| Points::parse(score)).sum();
+
+        // A row without a submission has no item scores to edit, so their sum becomes its grade.
+        if record.keys.answers.is_empty() {
+            let mut grades = Vec::from_iter(grade.into_iter().chain(final_grade));
+            if grades.is_empty() && !scores.is_empty() {
+                grades.push(sum.map_or_else(|| scores.join(" + "), |sum| sum.to_string()));
+            }
+            return grades;
+        }
+
+        let is_sum = |text: &String| sum.is_some() && Points::parse(text) == sum;
+        let exported = record.decision(Decision::Total);
+        let keeps_override = !exported.trim().is_empty()
+            && edit(cells, self.decision(Decision::Total), exported).is_none();
+        let edits = Vec::from_iter(grade.iter().chain(&final_grade));
+        // A grade that is corrected back to the sum must follow later regrades.
+        if keeps_override && !edits.is_empty() && edits.into_iter().all(is_sum) {
+            return vec![String::new()];
+        }
+        // Otherwise, a *Grade* that merely adds up the scores is no override.
+        grade.into_iter().filter(|grade| !is_sum(grade)).chain(final_grade).collect()
+    }
+
+    pub(super) fn decision(&self, decision: Decision) -> Option<usize> {
+        let mut columns = DECISION_COLUMNS.iter().zip(self.decisions);
+        columns.find(|((kind, _), _)| *kind == decision)?.1
+    }
+
+    /// Returns the text under *Assign to student*.
+    pub(super) fn assignee<'a>(&self, cells: &'a [String]) -> &'a str {
+        cell(cells, self.decision(Decision::Student))
     }
 }
 

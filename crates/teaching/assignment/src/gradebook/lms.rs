@@ -5,17 +5,19 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::columns::{COMMENT_TITLES, GRADE_TITLES, MAXIMUM_TITLES, find};
+use super::columns::{COMMENT_TITLES, GRADE_TITLES, MAXIMUM_TITLES, find, find_all};
 use super::conflicts::{combine, distinct};
 use super::entry::{Entry, EntryTable};
 use super::export::CANVAS_COLUMNS;
 use super::feedback::unescape_html;
 use super::identity::is_number;
 use super::links::LinkReader;
+use super::row::Row;
 use super::stored::SEPARATOR;
 use super::worksheet::WorksheetRow;
 use crate::points::Points;
 use crate::table::{fold_title, name_columns};
+use crate::token::Document;
 
 /// The beginnings of the statuses that Moodle gives to a student who has submitted nothing.
 const NO_SUBMISSION_STATUSES: [&str; 4] = ["no submission", "keine abgabe", "未提交", "没有作业"];
@@ -245,6 +247,17 @@ fn gradebook_columns(titles: &[String], assignment: &str) -> (Vec<usize>, Vec<us
     }
     // Moodle can export the same grade as points, a percentage and a letter.
     (if points.is_empty() { grades } else { points }, comments)
+}
+
+/// Returns the input columns in which an LMS keeps the grades, and those for its comments.
+pub(super) fn own_columns(titles: &[String], rows: &[Row], assignment: &str) -> [Vec<usize>; 2] {
+    let (mut grades, mut comments) = gradebook_columns(titles, assignment);
+    // A form's question can have the assignment's title too.
+    let has_link = |cell: &str| cell.contains("://") || Document::detect(cell).is_some();
+    grades.retain(|&column| !rows.iter().any(|row| has_link(&row.cells[column])));
+    grades.extend(find_all(titles, GRADE_TITLES));
+    comments.extend(find_all(titles, COMMENT_TITLES));
+    [grades, comments]
 }
 
 /// True if the text is this number of points.

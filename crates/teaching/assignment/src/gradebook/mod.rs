@@ -37,6 +37,7 @@ mod lms;
 mod mark;
 mod matching;
 mod preview;
+mod provenance;
 mod record;
 mod review;
 mod row;
@@ -47,6 +48,7 @@ mod stored;
 mod time;
 mod unassigned;
 mod undo;
+mod unused_edits;
 mod worksheet;
 
 use std::collections::BTreeMap;
@@ -77,6 +79,7 @@ pub use link_report::{LinkReport, LinkResult, Outcome};
 use links::LinkReader;
 use matching::Class;
 pub use preview::{Change, ChangedField, ExportPreview};
+use provenance::Graded;
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
 use score::{ScoredAnswer, Scorer};
 pub use signs::Column;
@@ -84,6 +87,7 @@ pub use spreadsheet::Spreadsheet;
 pub use stored::{record_decisions, without_spare_histories};
 pub use unassigned::{Transfer, transfers};
 pub use undo::change_spreadsheets;
+use unused_edits::UnusedEdits;
 
 /// The scores of a class. Call [`Self::step`] until it returns false. Then run each job in
 /// [`Self::lab_jobs`] and record its result.
@@ -95,6 +99,7 @@ pub struct Gradebook {
     /// The reasons why imported decisions could not be read. If there are any, no grade is final.
     errors: Vec<String>,
     misalignments: Vec<Misalignment>,
+    unused_edits: Vec<UnusedEdits>,
     entries: Vec<Entry>,
     class: Class,
     rows: Vec<Row>,
@@ -129,6 +134,7 @@ impl Gradebook {
             notes,
             errors: Vec::new(),
             misalignments: Vec::new(),
+            unused_edits: Vec::new(),
             entries,
             class: Class::default(),
             rows: Vec::new(),
@@ -139,11 +145,23 @@ impl Gradebook {
             decisions: Decisions::new(),
             withholds_missing: false,
         };
-        for input in inputs.iter().filter(|input| input.role == InputRole::Scores) {
+
+        let copy = published.student_copy();
+        let exercise = published.standalone.as_ref();
+        let graded = Graded { id: &copy.id, title: &copy.title, exercise, catalog };
+        for (index, input) in inputs.iter().enumerate() {
+            if input.role != InputRole::Scores {
+                continue;
+            }
             let file = Spreadsheet::read(input, language);
+            if let Some(mismatch) = file.provenance.mismatch(&graded, language) {
+                gradebook.errors.push(input.label(&mismatch));
+            }
             gradebook.imported_decisions.extend(&file.decisions);
             gradebook.errors.extend(file.errors);
             gradebook.misalignments.extend(file.misalignment);
+            let edits = UnusedEdits { input: index, label: file.label, edits: file.unused_edits };
+            gradebook.unused_edits.push(edits);
         }
         gradebook.restore(gradebook.imported_decisions.merge());
         Ok(gradebook)

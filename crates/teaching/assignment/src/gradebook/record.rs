@@ -48,6 +48,12 @@ pub(super) struct Record {
     /// not record them.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     pub(super) identifying_cells: Vec<(String, String)>,
+    /// The same for the LMS's own grade and comment columns. Release 1.9 did not record them.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    pub(super) lms_cells: [Vec<(String, String)>; 2],
+    /// The ID and the title of the assignment. Release 1.9 did not record them.
+    #[serde(default)]
+    pub(super) assignment: Option<(String, String)>,
 }
 
 impl Record {

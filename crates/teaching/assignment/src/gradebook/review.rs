@@ -173,7 +173,7 @@ impl Gradebook {
         }
     }
 
-    /// Flags new work from a student whose grade was overridden before that work arrived.
+    /// Flags a submission if the student's override belongs to another attempt, or to missing work.
     pub(super) fn flag_outdated_overrides(&mut self) {
         let has = |keys: &DecisionKeys, decision| {
             keys.get(decision, &self.decisions).is_some_and(|it| !it.is_empty())
@@ -189,8 +189,8 @@ impl Gradebook {
             if !is_decided && row.student.is_some_and(|student| students.contains(&student)) {
                 let text = tr!(
                     self.language,
-                    "You overrode this student's grade before this submission was added. Accept \
-                     the submission, or override the grade again."
+                    "You overrode this student's grade, but not for this submission. Accept the \
+                     submission, or enter the override here."
                 )
                 .to_owned();
                 row.flags.push(Flag::new(FlagKind::UncertainAttempt, text));

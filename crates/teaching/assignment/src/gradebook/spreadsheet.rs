@@ -4,11 +4,16 @@ use quorate_core::{Language, Phrase, phrase, text, tr};
 
 use super::alignment::{self, Misalignment, ShownRow};
 use super::conflicts::ImportedDecisions;
+use super::export::DECISION_COLUMNS;
 use super::import::{ExportedColumns, Import, MISSING_COLUMN, export_language};
 use super::input::{FileContent, Input};
+use super::provenance::{Graded, Provenance};
 use super::record::Record;
+use super::unused_edits::{EditedRow, UnusedEdit};
+use crate::assignment::Assignment;
+use crate::catalog::Catalog;
 use crate::error::excerpt;
-use crate::table::{TableRow, take_header};
+use crate::table::{TableRow, fold_title, take_header};
 
 pub(super) static NO_SCORES: &Phrase<0> = phrase!(
     "This file has no scores to import. Use the full CSV export, not the one for Moodle or Canvas."
@@ -24,6 +29,10 @@ pub struct Spreadsheet {
     pub(super) errors: Vec<String>,
     /// The message for a file that is not an export.
     not_an_export: Option<String>,
+    pub(super) unused_edits: Vec<UnusedEdit>,
+    pub(super) provenance: Provenance,
+    /// The file name, as a prefix for messages.
+    pub(super) label: String,
 }
 
 /// A worksheet that has the columns of an export.
@@ -42,11 +51,18 @@ impl Spreadsheet {
         let worksheets = worksheets(&input.content, &mut errors, language);
         let mut rows = Vec::new();
         let mut shown = Vec::new();
+        let mut unused_edits = Vec::new();
+        let mut provenance = Provenance::default();
         for Worksheet { prefix, titles, columns, rows: table } in &worksheets {
             let records = Vec::from_iter(table.iter().map(|row| columns.record(&row.cells)));
             let identifying = alignment::find_columns(titles, columns, &records);
-            for (TableRow { line, cells }, record) in table.iter().zip(records) {
-                if record.is_none() && columns.needs_record(cells) {
+            for (row, record) in table.iter().zip(records) {
+                let TableRow { line, cells } = row;
+                if let Some(record) = &record {
+                    let edited = EditedRow { prefix, titles, columns, row, record };
+                    unused_edits.extend(edited.unused_edits(language));
+                    provenance.add(record, columns, cells);
+                } else if columns.needs_record(cells) {
                     let line = text!("line {number}", number = *line).render(language);
                     errors.push(tr!(
                         language,
@@ -83,7 +99,27 @@ impl Spreadsheet {
             misalignment,
             errors: errors.iter().map(|error| input.label(error)).collect(),
             not_an_export: worksheets.is_empty().then(|| input.label(NO_SCORES.as_str(language))),
+            unused_edits,
+            provenance,
+            label: input.label(""),
         }
+    }
+
+    /// The reason why the file must not be imported, if it was exported from another assignment.
+    pub fn mismatch(
+        &self,
+        assignment: &Assignment,
+        catalog: &Catalog,
+        language: Language,
+    ) -> Option<String> {
+        let exercise = assignment.standalone_exercise(catalog);
+        let graded = Graded {
+            id: assignment.effective_id(),
+            title: &assignment.title,
+            exercise: exercise.as_ref(),
+            catalog,
+        };
+        Some(format!("{}{}", self.label, self.provenance.mismatch(&graded, language)?))
     }
 
     /// The reason why the file must not be imported, if there is one.
@@ -109,7 +145,9 @@ fn worksheets(
         let mut rows = table.without_fences_and_totals().rows;
         let header = rows.iter().position(|row| export_language(&row.cells).is_some());
         // A record is unreadable unless it is below a header, which a sort can move down.
-        if Record::first_in(&rows[..header.unwrap_or(rows.len())]).is_some() {
+        let is_unreadable = Record::first_in(&rows[..header.unwrap_or(rows.len())]).is_some();
+        let has_lost_records = header.is_none() && rows.first().is_some_and(has_decision_titles);
+        if is_unreadable || has_lost_records {
             let error = match header {
                 Some(_) => tr!(
                     language,
@@ -127,4 +165,13 @@ fn worksheets(
         worksheets.push(Worksheet { prefix, titles, columns, rows });
     }
     worksheets
+}
+
+/// Tells an export whose own columns were deleted from a table that was made by hand.
+fn has_decision_titles(row: &TableRow) -> bool {
+    let titles = Vec::from_iter(row.cells.iter().map(|cell| fold_title(cell)));
+    Language::ALL.into_iter().any(|language| {
+        let known = DECISION_COLUMNS.iter().map(|(_, title)| fold_title(title.as_str(language)));
+        known.filter(|title| titles.contains(title)).count() > 1
+    })
 }

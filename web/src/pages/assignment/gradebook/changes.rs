@@ -11,7 +11,7 @@ use super::inputs::{Source, slot_with_key, to_input};
 use super::selection;
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::publishing::{PublishingState, use_publishing};
-use crate::pages::assignment::view::button;
+use crate::pages::assignment::view::{button, warning};
 use crate::state::use_app;
 use crate::widgets::TextBox;
 
@@ -36,6 +36,13 @@ pub(in crate::pages::assignment) struct ChangeListProps {
     pub(super) removed: Option<Rc<Source>>,
 }
 
+/// The effect of an import.
+struct Description {
+    lines: Vec<ChangeLine>,
+    /// The messages about the imported file's edits that have no effect.
+    unused_edits: Vec<String>,
+}
+
 #[component]
 pub(in crate::pages::assignment) fn ChangeList(props: &ChangeListProps) -> Html {
     let language = use_app().language();
@@ -49,15 +56,20 @@ pub(in crate::pages::assignment) fn ChangeList(props: &ChangeListProps) -> Html 
         PublishingState::Done(published) => Some(published.clone()),
         PublishingState::Running(_) | PublishingState::Failed(_) => None,
     };
-    let lines = use_memo((props.clone(), published, language), |(props, published, _)| {
+    let description = use_memo((props.clone(), published, language), |(props, published, _)| {
         let named = published.as_ref().and_then(|published| describe(props, published, language));
-        named.unwrap_or_else(|| DecisionChange::describe_unmatched(&props.changes, language))
+        named.unwrap_or_else(|| Description {
+            lines: DecisionChange::describe_unmatched(&props.changes, language),
+            unused_edits: Vec::new(),
+        })
     });
     if matches!(publishing, PublishingState::Running(_)) {
         return publishing.view(language, |_| Html::default());
     }
+    let Description { lines, unused_edits } = &*description;
+    let warnings = unused_edits.iter().map(warning);
     if lines.is_empty() {
-        return html! { <p>{ tr!(language, "No decision has changed.") }</p> };
+        return html! { <>{ for warnings }<p>{ tr!(language, "No decision has changed.") }</p></> };
     }
 
     let wanted = query.trim().to_lowercase();
@@ -79,6 +91,7 @@ pub(in crate::pages::assignment) fn ChangeList(props: &ChangeListProps) -> Html 
     let label = tr!(language, "Search the changes by name or ID");
     html! {
         <div class="stack is-compact">
+            { for warnings }
             <p><b>{ &heading }</b></p>
             if lines.len() > SHORT_LINES_MAX {
                 <TextBox {label} placeholder={label} hides_label=true value={(*query).clone()}
@@ -101,7 +114,7 @@ fn describe(
     props: &ChangeListProps,
     published: &PublishedAssignment,
     language: Language,
-) -> Option<Vec<ChangeLine>> {
+) -> Option<Description> {
     let sources = slot_with_key(&props.gradebook).get().unwrap_or_default();
     let inputs = sources.iter().chain(props.removed.as_deref()).map(to_input).collect();
     let mut gradebook = Gradebook::new(published, inputs, &CATALOG, language).ok()?;
@@ -110,7 +123,9 @@ fn describe(
     if let Some((name, ..)) = props.added.as_deref() {
         lines.extend(gradebook.describe_unrecorded_scores(name));
     }
-    Some(lines)
+    let added = sources.iter().position(|source| Some(source) == props.added.as_deref());
+    let unused_edits = added.map(|input| gradebook.unused_edits_in(input)).unwrap_or_default();
+    Some(Description { lines, unused_edits })
 }
 
 fn table(lines: &[&ChangeLine], titles: Option<[&'static str; 2]>, language: Language) -> Html {

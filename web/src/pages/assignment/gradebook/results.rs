@@ -129,6 +129,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
     let rows = view.rows(&gradebook);
     let page = view.page.min(rows.len().saturating_sub(1) / PAGE_SIZE);
     let page_rows = rows.chunks(PAGE_SIZE).nth(page).unwrap_or_default();
+    let notes = [gradebook.notes(), &gradebook.unused_edits()].concat();
     html! {
         <section class="gradebook-results">
             <header class="assignment-head split-row wrap-row">
@@ -146,7 +147,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
                 { table(&gradebook, page_rows, &select.reform(Some), language) }
             }
             { pager(&ResultsView { page, ..(*view).clone() }, rows.len(), &set_view, language) }
-            { for gradebook.notes().iter().map(|note| html! { <p class="note">{ note }</p> }) }
+            { for notes.into_iter().map(|note| html! { <p class="note">{ note }</p> }) }
             if let Some(row) = selected {
                 <Details book={book.clone()} {row} onclose={select.reform(|()| None)} />
             }

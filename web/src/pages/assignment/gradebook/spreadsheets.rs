@@ -13,6 +13,7 @@ use super::book::{decisions_slot, load};
 use super::changes::ChangeList;
 use super::inputs::{SOURCES_HEADING, Source, slot_with_key, source_label, storage_key, to_input};
 use super::selection;
+use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::store::{Storable, notify};
 use crate::pages::assignment::view::{Status, alert, button};
 use crate::platform::browser::{focus, random_seed, work_storage};
@@ -76,14 +77,18 @@ impl Spreadsheets {
     }
 
     async fn import(&self, file: &File) -> Result<(), String> {
-        if self.key.is_none() {
+        let Some(assignment) = selection::current() else {
             return Err(tr!(self.language, "Open the assignment definition first.").to_owned());
-        }
+        };
         let name = file.name();
         let content = open_table(file, self.language).await;
         let content = content.map_err(|error| format!("{name}: {error}"))?;
         let source = Rc::new((name, content, true));
-        if let Some(error) = self.read(&source).error() {
+        let spreadsheet = self.read(&source);
+        if let Some(error) = spreadsheet.mismatch(&assignment, &CATALOG, self.language) {
+            return Err(error);
+        }
+        if let Some(error) = spreadsheet.error() {
             return Err(error.clone());
         }
 
@@ -204,18 +209,20 @@ impl Spreadsheets {
             return Html::default();
         }
         let text = match (removed.as_deref(), added.as_deref()) {
+            (None, Some((name, ..))) if is_undo => tr!(language, "“{name}” was restored."),
             _ if is_undo => tr!(language, "The import was undone.").to_owned(),
             (_, Some((name, ..))) => tr!(language, "“{name}” was imported."),
             (Some((name, ..)), None) => tr!(language, "“{name}” was removed."),
             (None, None) => tr!(language, "This file has already been imported.").to_owned(),
         };
         let undo = Edit { removed: added.clone(), added: removed.clone(), is_undo: true };
-        let can_undo = added.is_some() && !is_undo;
+        let can_undo = (added.is_some() || removed.is_some()) && !is_undo;
+        let may_be_lost = added.is_some() && !is_saved;
         let setter = self.state.setter();
         html! {
             <section key={*id} class="sheet surface">
                 <Status {text} />
-                if !is_saved && can_undo {
+                if may_be_lost {
                     { alert(Some(tr!(
                         language,
                         "Browser storage is disabled or full. After a reload, this import can no \
