@@ -19,8 +19,8 @@ use crate::table::{fold_title, is_id_title, name_columns, unescape_formulas};
 
 /// The number of rows that a message names.
 const NAMED_ROWS_MAX: usize = 10;
-/// The number of words that the first part of a name may have.
-const NAME_PARTS_MAX: usize = 8;
+/// The number of a name's words that are split into parts.
+const NAME_WORDS_MAX: usize = 12;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -28,8 +28,16 @@ enum Kind {
     StudentId,
     RosterId,
     Name,
+    /// One of a roster's several name columns, which alone may fit many students.
+    NamePart,
     /// An email address, a login or a user number.
     Account,
+}
+
+impl Kind {
+    const fn is_name(self) -> bool {
+        matches!(self, Self::Name | Self::NamePart)
+    }
 }
 
 /// A column that says who a row's student is.
@@ -38,6 +46,8 @@ pub(super) struct IdentifyingColumn {
     /// The [folded](fold_title) title.
     title: String,
     kind: Kind,
+    /// True for a column of the roster, whose cells go to the LMS.
+    is_input: bool,
 }
 
 /// Returns the input columns that tell students apart by their titles.
@@ -61,10 +71,10 @@ pub(super) fn columns_to_record(titles: &[String], rows: &[Row]) -> BTreeSet<usi
 }
 
 /// Finds the identifying columns of an edited export.
-pub(super) fn find_columns(
+pub(super) fn find_columns<'a>(
     titles: &[String],
     exported: &ExportedColumns,
-    records: &[Option<Record>],
+    records: impl Iterator<Item = &'a Record>,
 ) -> Vec<IdentifyingColumn> {
     let suffix = fold_title(tr!(export_language(titles).unwrap_or_default(), " (input)"));
     let mut inputs =
@@ -74,13 +84,15 @@ pub(super) fn find_columns(
     }
     let titled = titled_columns(&inputs);
     let names = name_columns(&inputs);
-    let recorded = records.iter().flatten().flat_map(|record| &record.identifying_cells);
+    let recorded = records.flat_map(|record| &record.identifying_cells);
     let recorded = BTreeSet::from_iter(recorded.map(|(title, _)| title));
 
     let mut columns = Vec::new();
     for (position, title) in titles.iter().map(|title| fold_title(title)).enumerate() {
         let kind = if Some(position) == exported.student_id {
             Kind::StudentId
+        } else if names.len() > 1 && names.contains(&position) {
+            Kind::NamePart
         } else if Some(position) == exported.student_name || names.contains(&position) {
             Kind::Name
         } else if is_id_title(&inputs[position]) {
@@ -90,7 +102,8 @@ pub(super) fn find_columns(
         } else {
             continue;
         };
-        columns.push(IdentifyingColumn { position, title, kind });
+        let is_input = !exported.results.contains(&position);
+        columns.push(IdentifyingColumn { position, title, kind, is_input });
     }
     columns
 }
@@ -111,13 +124,8 @@ impl IdentifyingColumn {
         for sender in record.student.iter().chain(&record.source).map(|source| &source.sender) {
             match self.kind {
                 Kind::StudentId | Kind::RosterId => values.push(sender.student_id.as_str()),
-                Kind::Name => {
-                    values.push(&sender.name);
-                    // A roster can have the first and the last name in two columns.
-                    for (space, _) in sender.name.match_indices(' ').take(NAME_PARTS_MAX) {
-                        values.extend([&sender.name[..space], &sender.name[space..]]);
-                    }
-                }
+                Kind::Name => values.push(&sender.name),
+                Kind::NamePart => values.extend(name_parts(&sender.name)),
                 Kind::Account if self.title == "id" => values.extend(sender.account("canvas")),
                 Kind::Account => values.extend(sender.accounts.iter().map(String::as_str)),
             }
@@ -125,6 +133,46 @@ impl IdentifyingColumn {
         values.retain(|value| !value.is_empty());
         values
     }
+
+    /// Returns the exported text of this column in the row of a student from a roster.
+    fn original<'a>(&self, record: &'a Record) -> Option<&'a str> {
+        let student = record.student.as_ref()?;
+        if record.identifying_cells.is_empty() {
+            return (self.kind == Kind::RosterId).then_some(&student.sender.student_id);
+        }
+        let mut cells = record.identifying_cells.iter();
+        cells.find(|(title, _)| *title == self.title).map(|(_, cell)| cell.as_str())
+    }
+}
+
+/// Returns every run of consecutive words. The recorded name joins all of a roster's name columns.
+fn name_parts(name: &str) -> Vec<&str> {
+    let spaces = Vec::from_iter(name.match_indices(' ').take(NAME_WORDS_MAX).map(|space| space.0));
+    let mut parts = Vec::new();
+    for start in [0].into_iter().chain(spaces.iter().map(|space| space + 1)) {
+        let ends = spaces.iter().copied().chain([name.len()]).filter(|end| *end > start);
+        parts.extend(ends.map(|end| &name[start..end]));
+    }
+    parts
+}
+
+/// A reassigned row is also the roster's row for its former student. If the teacher has entered the
+/// new student's ID or name in it, the LMS would give that student two grades.
+pub(super) fn with_original_roster_cells(
+    titles: &[String],
+    exported: &ExportedColumns,
+    cells: &[String],
+    record: &Record,
+) -> Vec<String> {
+    let mut cells = cells.to_vec();
+    for column in find_columns(titles, exported, [record].into_iter()) {
+        if let Some(original) = column.original(record)
+            && let Some(cell) = cells.get_mut(column.position)
+        {
+            original.clone_into(cell);
+        }
+    }
+    cells
 }
 
 /// Ignores the changes that a spreadsheet program makes by itself, except for rounding.
@@ -143,6 +191,8 @@ struct ShownCell<'a> {
     /// The text and the record's values, [normalized](normalize).
     value: String,
     expected: Vec<String>,
+    /// False if the text would reach the LMS even after the row is reassigned.
+    is_reassignable: bool,
 }
 
 impl ShownCell<'_> {
@@ -174,6 +224,8 @@ pub(super) struct ShownRow<'a> {
     owner: Option<Owner>,
     is_submission: bool,
     record_text: &'a str,
+    /// The [normalized](normalize) text under *Assign to student*.
+    assignee: String,
 }
 
 impl<'a> ShownRow<'a> {
@@ -193,6 +245,12 @@ impl<'a> ShownRow<'a> {
                 text,
                 value: normalize(text),
                 expected: expected.into_iter().map(normalize).collect(),
+                is_reassignable: record.is_some_and(|record| {
+                    !column.is_input
+                        || column.kind.is_name()
+                        || record.student.is_none()
+                        || column.original(record).is_some()
+                }),
             })
         });
         Self {
@@ -201,8 +259,92 @@ impl<'a> ShownRow<'a> {
             owner: record.map(|record| Owner::of(&record.keys)),
             is_submission: record.is_some_and(|record| record.keys.entry.is_some()),
             record_text: exported.record_text(cells),
+            assignee: normalize(exported.assignee(cells)),
         }
     }
+}
+
+/// A column's title and a normalized value.
+type TitledValue<'a> = (&'a str, &'a str);
+
+/// The identifying cells of a file, by their values.
+#[derive(Default)]
+struct CellIndex<'a> {
+    /// The students whose records have a value.
+    owners: BTreeMap<TitledValue<'a>, BTreeSet<&'a Owner>>,
+    /// The students to whom an entry under *Assign to student* can refer.
+    assignees: BTreeMap<&'a str, BTreeSet<&'a Owner>>,
+    /// The values that differ from their row's record.
+    changed: BTreeSet<TitledValue<'a>>,
+    /// The IDs and accounts in rows without a record.
+    unrecorded: BTreeSet<TitledValue<'a>>,
+}
+
+impl<'a> CellIndex<'a> {
+    fn new(rows: &'a [ShownRow<'_>]) -> Self {
+        let mut index = Self::default();
+        for row in rows {
+            if let Some(owner @ Owner::Student(key)) = &row.owner {
+                index.assignees.entry(key).or_default().insert(owner);
+            }
+            for cell in &row.cells {
+                let Some(owner) = &row.owner else {
+                    if !cell.kind.is_name() && !cell.value.is_empty() {
+                        index.unrecorded.insert((&cell.title, &cell.value));
+                    }
+                    continue;
+                };
+                for value in &cell.expected {
+                    index.owners.entry((&cell.title, value)).or_default().insert(owner);
+                    if cell.kind != Kind::NamePart {
+                        index.assignees.entry(value).or_default().insert(owner);
+                    }
+                }
+                if cell.differs_from_record() {
+                    index.changed.insert((&cell.title, &cell.value));
+                }
+            }
+        }
+        index
+    }
+
+    fn owners(&self, cell: &'a ShownCell<'_>) -> impl Iterator<Item = &'a Owner> {
+        self.owners.get(&(cell.title.as_str(), cell.value.as_str())).into_iter().flatten().copied()
+    }
+
+    fn is_owner(&self, owner: &Owner, cell: &'a ShownCell<'_>) -> bool {
+        let owners = self.owners.get(&(cell.title.as_str(), cell.value.as_str()));
+        owners.is_some_and(|owners| owners.contains(owner))
+    }
+
+    /// True if a changed cell does not mislead, although it may fit another student.
+    fn is_correction(&self, row: &'a ShownRow<'_>, cell: &'a ShownCell<'_>) -> bool {
+        // The row shows the student to whom it is assigned.
+        if row.is_submission
+            && cell.is_reassignable
+            && !row.assignee.is_empty()
+            && let Some(assignees) = self.assignees.get(row.assignee.as_str())
+            && assignees.iter().any(|assignee| self.is_owner(assignee, cell))
+        {
+            return true;
+        }
+        if cell.kind != Kind::NamePart {
+            return false;
+        }
+
+        // A part of a name misleads if all parts name another student. A sort also moves the row's
+        // own part to another row.
+        let mut parts = Vec::from_iter(&row.cells);
+        parts.retain(|part| part.kind == Kind::NamePart && !part.value.is_empty());
+        let names_other =
+            self.owners(cell).any(|other| parts.iter().all(|part| self.is_owner(other, part)));
+        !names_other && !contains_expected(&self.changed, cell)
+    }
+}
+
+/// True if one of the values is what the cell should have shown.
+fn contains_expected<'a>(values: &BTreeSet<TitledValue<'a>>, cell: &'a ShownCell<'_>) -> bool {
+    cell.expected.iter().any(|own| values.contains(&(cell.title.as_str(), own.as_str())))
 }
 
 /// The misaligned rows of a file.
@@ -253,29 +395,19 @@ impl Misalignment {
 
     /// Adds the rows in which a cell belongs to another student. Returns the first such cell.
     fn add_displaced<'a>(&mut self, rows: &[ShownRow<'a>]) -> Option<&'a str> {
-        let mut owners: BTreeMap<_, BTreeSet<&Owner>> = BTreeMap::new();
-        let mut unrecorded = BTreeSet::new();
-        for row in rows {
-            for cell in &row.cells {
-                if let Some(owner) = &row.owner {
-                    for value in &cell.expected {
-                        owners.entry((&cell.title, value)).or_default().insert(owner);
-                    }
-                } else if cell.kind != Kind::Name && !cell.value.is_empty() {
-                    unrecorded.insert((&cell.title, &cell.value));
-                }
-            }
-        }
+        let index = CellIndex::new(rows);
         let submitters = rows.iter().filter(|row| row.is_submission);
         let submitters = BTreeSet::from_iter(submitters.filter_map(|row| row.owner.as_ref()));
 
         let mut example = None;
         let mut corrections = BTreeMap::new();
-        for (index, row) in rows.iter().enumerate() {
+        for (position, row) in rows.iter().enumerate() {
             let Some(owner) = &row.owner else { continue };
             for cell in row.cells.iter().filter(|cell| cell.differs_from_record()) {
-                let mut others = owners.get(&(&cell.title, &cell.value)).into_iter().flatten();
-                if let Some(&other) = others.find(|other| **other != owner) {
+                if index.is_correction(row, cell) {
+                    continue;
+                }
+                if let Some(other) = index.owners(cell).find(|other| *other != owner) {
                     // The teacher may have corrected one ID to that of a student without work. A
                     // matched student's roster cells go to the LMS, and so must stay.
                     let is_correctable = cell.kind == Kind::StudentId
@@ -288,12 +420,11 @@ impl Misalignment {
                         continue;
                     }
                     self.owners.insert(other.clone());
-                } else if !cell.expected.iter().any(|own| unrecorded.contains(&(&cell.title, own)))
-                {
+                } else if !contains_expected(&index.unrecorded, cell) {
                     // Nor has the cell changed places with that of a row added for a late link.
                     continue;
                 }
-                self.add(index, row);
+                self.add(position, row);
                 example.get_or_insert(cell.text);
             }
         }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorate_core::{Phrase, phrase, text, tr};
 use serde::{Deserialize, Serialize};
 
+use super::alignment::with_original_roster_cells;
 use super::columns::{describe_rows, id_column};
 use super::decisions::{Decisions, is_ignored};
 use super::identity::{Identity, name_keys, single_line};
@@ -297,7 +298,7 @@ impl Extraction {
         }
         let entries = match layout {
             Layout::Table { titles, maximums, rows } => {
-                return EntryTable { maximums, ..self.read_table(input, titles, &rows, links) };
+                return EntryTable { maximums, ..Self::read_table(input, titles, &rows, links) };
             }
             Layout::List(rows) => {
                 let read = |row: &TableRow| {
@@ -321,7 +322,6 @@ impl Extraction {
     }
 
     fn read_table(
-        &mut self,
         input: &Input,
         mut titles: Vec<String>,
         rows: &[TableRow],
@@ -343,9 +343,18 @@ impl Extraction {
             |cells: &[String]| columns.iter().map_while(|it| cells.get(*it).cloned()).collect();
         let mut entries = Vec::new();
         for TableRow { line, cells } in rows {
-            let entry = Entry { cells: select(cells), ..empty_entry(input, Some(*line), links) };
+            let mut entry =
+                Entry { cells: select(cells), ..empty_entry(input, Some(*line), links) };
+            if let Some(exported) = &exported
+                && entry.is_imported
+                && !exported.assignee(cells).is_empty()
+                && let Some(record) = exported.record(cells)
+            {
+                entry.cells =
+                    select(&with_original_roster_cells(&titles, exported, cells, &record));
+            }
             entries.extend(match &exported {
-                Some(exported) => self.read_exported_row(exported, entry, cells, links),
+                Some(exported) => Self::read_exported_row(exported, entry, cells, links),
                 None => read_cells(&entry, cells, links),
             });
         }
@@ -353,7 +362,6 @@ impl Extraction {
     }
 
     fn read_exported_row(
-        &mut self,
         columns: &ExportedColumns,
         mut entry: Entry,
         cells: &[String],

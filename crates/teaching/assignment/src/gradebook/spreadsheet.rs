@@ -55,7 +55,7 @@ impl Spreadsheet {
         let mut provenance = Provenance::default();
         for Worksheet { prefix, titles, columns, rows: table } in &worksheets {
             let records = Vec::from_iter(table.iter().map(|row| columns.record(&row.cells)));
-            let identifying = alignment::find_columns(titles, columns, &records);
+            let identifying = alignment::find_columns(titles, columns, records.iter().flatten());
             for (row, record) in table.iter().zip(records) {
                 let TableRow { line, cells } = row;
                 if let Some(record) = &record {
