@@ -66,12 +66,16 @@ fn preview_lists_replaced_grades_and_comments() {
         let preview = book.export_preview(CsvFormat::Moodle);
         assert_eq!([preview.new, preview.unchanged, preview.changed, preview.withheld], [1; 4]);
         assert_eq!(changes(&book, CsvFormat::Moodle), ["2.00 > 3"]);
-        assert_eq!(comments(&book), ["\u{2060}- Appeal\nupheld"; 2]);
+        assert_eq!(comments(&book), ["\u{2060}- Appeal<br>\nupheld", "\u{2060}- Appeal\nupheld"]);
 
         book.decide(0, Decision::Comment, "See me; +1\n=2");
-        assert_eq!(changes(&book, CsvFormat::Moodle)[1], "- Appeal\nupheld > See me; +1\n=2");
+        assert_eq!(
+            changes(&book, CsvFormat::Moodle)[1],
+            "- Appeal upheld > - Appeal upheld See me; +1 =2"
+        );
         assert_eq!(changes(&book, CsvFormat::Canvas).len(), 1);
-        assert_eq!(comments(&book), ["See me;\u{2060} +1\n\u{2060}=2"; 2]);
+        let expected = "\u{2060}- Appeal\nupheld\n\u{2063}See me;\u{2060} +1\n\u{2060}=2\u{2064}";
+        assert_eq!(comments(&book), [&expected.replace('\n', "<br>\n"), expected]);
     }
 }
 

@@ -18,11 +18,25 @@ use super::common::{CATALOG, grade_inputs, grades, new_submission, publish, salt
 const ESSAY: &str = "1. Question [1]";
 const NUMBER: &str = "2. Question [2]";
 const OVERRIDE: &str = "Grade override";
+const ASSIGN: &str = "Assign to student";
+const COMMENT: &str = "Comment for the student";
 /// The students, by row. The last has no submission.
 const NAMES: [&str; 5] = ["Ada Quill", "Bo Marsh", "Cy Dunn", "Dee Park", "Eve Stone"];
 
 fn id(row: usize) -> String {
     format!("020270101000{row}")
+}
+
+const ITEMS: &str = "[[item]]\nquestion = 'Why?'\ntype = 'text'\npoints = 10\n\
+                     [[item]]\nquestion = 'How many?'\ntype = 'number'\nanswer = 4";
+
+/// Returns a submission with the essay of this number, which is also its creation time.
+fn link(id: &str, name: &str, essay: usize) -> String {
+    let mut work = new_submission(&publish(ITEMS), id, name);
+    work.answer_mut("1").set_response(0, Response::Text(format!("Essay {essay}")));
+    work.answer_mut("2").set_response(0, Response::Text("4".into()));
+    work.created = Some(essay as u64);
+    work.encode()
 }
 
 /// The cells of an export. Row 0 is the header.
@@ -60,6 +74,8 @@ impl Sheet {
             let json = unpack(&cell[3..], Framing::Zlib, 1 << 20).expect("a record");
             let mut record: serde_json::Map<_, _> = serde_json::from_slice(&json).expect("JSON");
             record.remove("identifying_cells").expect("the cells are recorded");
+            record.remove("assignment").expect("the assignment is recorded");
+            record.remove("lms_cells");
             let json = serde_json::to_vec(&record).expect("JSON");
             *cell = format!("r1.{}", pack(&json, Framing::Zlib));
         }
@@ -84,7 +100,7 @@ impl Sheet {
 #[derive(Clone)]
 struct Browser {
     published: PublishedAssignment,
-    class: Input,
+    class: Vec<Input>,
     sheets: Vec<Sheet>,
     saved: Decisions,
 }
@@ -92,24 +108,26 @@ struct Browser {
 impl Browser {
     /// Each submission has an unscored essay, and one point for a number.
     fn new() -> Self {
-        let published = publish(
-            "[[item]]\nquestion = 'Why?'\ntype = 'text'\npoints = 10\n\
-             [[item]]\nquestion = 'How many?'\ntype = 'number'\nanswer = 4",
-        );
         let mut class = "Student,ID,SIS User ID,SIS Login ID,Section,Homework (8),Link".to_owned();
         for (row, name) in (1..).zip(NAMES) {
-            let mut work = new_submission(&published, &id(row), name);
-            work.answer_mut("1").set_response(0, Response::Text(format!("Essay {row}")));
-            work.answer_mut("2").set_response(0, Response::Text("4".into()));
-            let link = if row < NAMES.len() { work.encode() } else { String::new() };
+            let link = if row < NAMES.len() { link(&id(row), name, row) } else { String::new() };
             class += &format!("\n{name},{row},{},user{row},S{},,{link}", id(row), row % 2);
         }
-        let class = text_input("class.csv", &class, InputRole::Selected);
-        Self { published, class, sheets: Vec::new(), saved: Decisions::new() }
+        Self::with_files(&[("class.csv", &class)])
+    }
+
+    fn with_files(files: &[(&str, &str)]) -> Self {
+        let class = files.iter().map(|(name, text)| text_input(name, text, InputRole::Selected));
+        Self {
+            published: publish(ITEMS),
+            class: class.collect(),
+            sheets: Vec::new(),
+            saved: Decisions::new(),
+        }
     }
 
     fn grade(&mut self) -> Gradebook {
-        let inputs = self.sheets.iter().map(Sheet::input).chain([self.class.clone()]);
+        let inputs = self.sheets.iter().map(Sheet::input).chain(self.class.clone());
         let mut book = grade_inputs(&self.published, inputs.collect());
         book.apply_imported(&mut self.saved, salt());
         book.restore(self.saved.clone());
@@ -289,8 +307,85 @@ fn ordinary_edits_are_accepted() {
         ] {
             let mut browser = browser.clone();
             assert_eq!(browser.import(&edited), expected);
-            assert_eq!(browser.grade().notes().concat().contains("are not imported"), has_note);
+            assert_eq!(browser.grade().unused_edits().concat().contains("Student ID"), has_note);
         }
+    }
+}
+
+#[test]
+fn reassigned_row_may_show_its_new_student() {
+    let roster = "Student ID,Name\n1,Ada Quill\n2,Bo Marsh\n3,Cy Dunn";
+    let [ada, typo] = [link("1", "Ada Quill", 1), link("22", "马波", 2)];
+    let mut browser = Browser::with_files(&[("r.csv", roster), ("a.txt", &ada), ("b.txt", &typo)]);
+    let sheet = browser.export();
+    let contradictory = sheet.with(4, "Student name", "Bo Marsh").with(4, ASSIGN, "3");
+    assert!(contradictory.error().contains("misaligned"));
+    for sheet in [sheet.with_released_records(), sheet] {
+        let sheet = sheet.with(1, ESSAY, "5").with(4, ESSAY, "7");
+        let renamed = sheet.with(4, "Student ID", "2").with(4, "Student name", "Bo Marsh");
+        let filled = renamed.with(4, "Student ID (input)", "2").with(4, "Name", "Bo Marsh");
+        for (edited, assignee) in [(&renamed, "2"), (&filled, "2"), (&filled, "Bo Marsh")] {
+            let mut browser = browser.clone();
+            assert_eq!(browser.import(&edited.with(4, ASSIGN, assignee)), "6,8,0");
+            assert_eq!(browser.grade().unused_edits(), [""; 0]);
+        }
+    }
+}
+
+#[test]
+fn former_student_of_a_reassigned_row_keeps_the_rosters_cells() {
+    let (browser, sheet) = partly_scored();
+    for sheet in [sheet.with_released_records(), sheet] {
+        let edited = sheet.with(1, ASSIGN, &id(5)).with(1, "SIS User ID", &id(5));
+        assert_eq!(edited.error(), "");
+        let book = grade_inputs(&browser.published, vec![edited.input()]);
+        let ada = book.rows().iter().find(|row| row.name == NAMES[0]).expect("Ada's row");
+        assert_eq!((ada.is_submission(), &ada.cells[2]), (false, &id(1)));
+    }
+}
+
+#[test]
+fn part_of_a_name_identifies_no_student_unless_it_was_sorted() {
+    let roster = "Student ID,Last name,First name,Full name\n\
+                  1,Yang,Wei,Wei Yang\n2,Liu,Yang,Yang Liu\n3,Ash,Jon,Jon Ash\n4,Elm,John,John Elm";
+    let sheet = Browser::with_files(&[("r.csv", roster)]).export();
+    for sheet in [sheet.with_released_records(), sheet] {
+        assert_eq!(sheet.error(), "");
+        assert_eq!(sheet.with(3, "First name", "John").error(), "");
+        for (columns, order) in [(1..2, [1, 2, 4, 3]), (1..4, [2, 1, 3, 4]), (1..4, [1, 2, 3, 3])] {
+            assert!(sheet.sorted(columns, &order).error().contains("misaligned"), "{order:?}");
+        }
+    }
+}
+
+#[test]
+fn export_without_its_own_columns_is_rejected_unlike_a_handmade_sheet() {
+    let (browser, mut sheet) = partly_scored();
+    let status = sheet.column("Quorate status");
+    for row in &mut sheet.0 {
+        row.pop();
+        row.remove(status);
+    }
+    let book = grade_inputs(&browser.published, vec![sheet.input()]);
+    assert!(book.import_error().is_some_and(|error| error.contains("“Quorate record” is missing")));
+
+    let handmade = text_input("own.csv", "Student ID,Grade\n1,5", InputRole::Scores);
+    assert_eq!(grade_inputs(&browser.published, vec![handmade]).import_error(), None);
+}
+
+#[test]
+fn grade_that_is_corrected_back_to_the_sum_removes_the_override() {
+    for title in ["Grade", "Grade for the LMS"] {
+        let (mut browser, sheet) = partly_scored();
+        assert_eq!(browser.import(&sheet.with(1, title, "9")), "9,6,,,0");
+        let sheet = browser.export();
+        assert_eq!(
+            browser.clone().import(&sheet.with(1, title, "8").with(1, OVERRIDE, "8")),
+            "8,6,,,0"
+        );
+        assert_eq!(browser.import(&sheet.with(1, title, "8")), "8,6,,,0");
+        browser.score_essay(1, "2");
+        assert_eq!(browser.grades(), "3,6,,,0");
     }
 }
 
@@ -314,7 +409,7 @@ fn rounded_id_does_not_undo_a_reassignment() {
     let mut browser = Browser::new();
     browser.saved = browser.grade().decide(0, Decision::Student, &id(5));
     let sheet = browser.export();
-    let title = "Assign to student";
+    let title = ASSIGN;
     let row = sheet.0.iter().position(|row| row[sheet.column(title)] == id(5)).expect(title);
     for (text, changes) in [
         ("2.02701E+11", 0),
@@ -440,6 +535,120 @@ fn exported_grades_are_those_that_the_sheet_shows_for_any_seed() {
                 }
                 _ => {}
             }
+        }
+    }
+}
+
+/// What the teacher has meant to give a student. This model knows nothing of rows or records.
+#[derive(Clone, Default)]
+struct Intention {
+    essay: usize,
+    total: Option<usize>,
+    comment: String,
+}
+
+impl Intention {
+    const fn sum(&self) -> usize {
+        self.essay + 1
+    }
+
+    fn grade(&self) -> usize {
+        self.total.unwrap_or(self.sum())
+    }
+
+    /// Returns false if the column is not one that Quorate imports.
+    fn enter(&mut self, title: &str, text: &str) -> bool {
+        let number = text.parse().ok();
+        match (title, number) {
+            (ESSAY, Some(score)) => self.essay = score,
+            (OVERRIDE, _) => self.total = number,
+            ("Grade", Some(grade)) if grade == self.sum() => self.total = None,
+            ("Grade", Some(_)) => self.total = number,
+            (COMMENT, _) => text.clone_into(&mut self.comment),
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// Returns a Moodle class whose essays have 0 points. Ada's link is in the worksheet and in the
+/// archive, and Bo has an earlier attempt with another essay.
+fn moodle_class() -> Browser {
+    let mut worksheet =
+        "Identifier,Full name,Grade,Maximum grade,Online text,Feedback comments".to_owned();
+    for (row, name) in (1..).zip(&NAMES[..3]) {
+        worksheet += &format!("\nParticipant {row},{name},,11,{},", link(&id(row), name, row));
+    }
+    let mut browser = Browser::with_files(&[
+        ("worksheet.csv", &worksheet),
+        ("Ada Quill_1_assignsubmission_file_a.txt", &link(&id(1), NAMES[0], 1)),
+        ("Bo Marsh_2_assignsubmission_file_b.txt", &link(&id(2), NAMES[1], 0)),
+    ]);
+    for row in 1..=5 {
+        browser.score_essay(row, "0");
+    }
+    browser
+}
+
+/// Compares the Moodle export with the intentions. Only the student `reported` may be withheld.
+fn check_moodle_export(book: &Gradebook, meant: &[Intention], reported: &str, context: &str) {
+    let rows = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows;
+    for (name, meant) in NAMES.into_iter().zip(meant) {
+        let Some(row) = rows.iter().find(|row| row.cells[1] == name) else {
+            assert_eq!(name, reported, "{context}");
+            continue;
+        };
+        assert_eq!(row.cells[2], meant.grade().to_string(), "{context}: {name}");
+        let comment = row.cells[5].split(['\u{2063}', '\u{2064}']).nth(1).unwrap_or_default();
+        assert_eq!(comment, meant.comment, "{context}: {name}");
+    }
+}
+
+#[test]
+fn each_edit_reaches_the_export_or_is_reported_for_any_seed() {
+    let start = moodle_class();
+    for seed in seeds(6, 150) {
+        let dice = &mut Dice::new(seed);
+        let mut browser = start.clone();
+        let mut meant = vec![Intention::default(); 3];
+        for step in 0..12 {
+            let sheet = browser.export();
+            let row = 1 + dice.below(sheet.0.len() - 1);
+            let cell = |title| sheet.0[row][sheet.column(title)].as_str();
+            let student = NAMES.iter().position(|name| *name == cell("Full name")).expect("a name");
+            let number = dice.below(11).to_string();
+            let sum = meant[student].sum().to_string();
+            let note = format!("Note {step}");
+            let (title, text) = dice.pick(&[
+                (ESSAY, &*number),
+                ("Grade", &number),
+                ("Grade", &sum),
+                ("Grade", ""),
+                (OVERRIDE, &number),
+                (OVERRIDE, ""),
+                (COMMENT, &note),
+                ("Grade (input)", &number),
+                ("Feedback comments", "Late"),
+            ]);
+            if cell(title) == text || (title == "Grade (input)" && cell(OVERRIDE) == text) {
+                continue;
+            }
+
+            let context = format!("seed {seed}, step {step}: {title} {text:?} in row {row}");
+            let edited = sheet.with(row, title, text);
+            browser.import(&edited);
+            let book = browser.grade();
+            if let [report] = &book.unused_edits()[..] {
+                assert!(report.contains(&format!("“{title}”")), "{context}: {report}");
+                assert!(report.contains(&format!("(line {}). Use “", row + 1)), "{context}");
+                let is_imported = meant[student].clone().enter(title, text);
+                assert!(!is_imported || cell("Quorate status") == "Duplicate", "{context}");
+                check_moodle_export(&book, &meant, NAMES[student], &context);
+                browser.remove(&edited);
+            } else {
+                assert!(meant[student].enter(title, text), "{context}");
+            }
+            check_moodle_export(&browser.grade(), &meant, "", &context);
         }
     }
 }

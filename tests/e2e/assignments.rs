@@ -425,6 +425,7 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     go_to(&page, "#/assignment/grade");
     assert_eq!(canvas_grades(&page), grades);
     page.find("button", "Export for Moodle").click();
+    page.wait_for_text("select “Allow updating records that have been modified more recently");
     assert!(download(&page, "Download grades").1.contains("See me"));
 }
 

@@ -94,6 +94,9 @@ fn corrected_file_replaces_the_mistake_and_its_removal_restores_the_scores() {
     page.select(".gradebook-inputs summary").click();
     page.find("button", "Remove grades.csv").click();
     assert_eq!(grades(&page), "1.5");
+    page.find("button", "Undo").click();
+    wait_for_focus(&page, "“grades.csv” was restored.");
+    assert_eq!(grades(&page), "1.8,2");
 }
 
 #[test]
@@ -112,6 +115,21 @@ fn misaligned_or_incomplete_file_changes_nothing() {
         page.wait_for_text(message);
         assert_eq!(page.evaluate("return { ...localStorage }"), stored);
     }
+}
+
+#[test]
+fn report_names_an_unused_edit_and_another_assignment() {
+    let page = gradebook();
+    let rows = export(&page);
+    import(&page, &edited(&rows, &[(2, "Feedback", "Well done")]));
+    let warning = "return [...document.querySelectorAll('.is-warning')]
+        .some((callout) => callout.textContent.includes('Use “Comment for the student”'))";
+    page.wait_until("the warning in the report", warning);
+
+    drop_file(&page, "next.toml", &QUESTIONS.replace("Quorums", "Next week"));
+    page.find("button", "Reopen: Quorums");
+    import(&page, &rows);
+    page.wait_for_text("The spreadsheet belongs to another assignment, “Quorums”.");
 }
 
 #[test]

@@ -348,6 +348,24 @@ fn course_files_give_correct_or_no_grades_with_warnings() {
 }
 
 #[test]
+fn moodle_export_names_the_upload_option_and_unused_edits() {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/assignments/moodle");
+    let export = |scores: &str| {
+        let assignment = format!("--assignment={directory}/homework.toml");
+        let scores = format!("--scores={directory}/{scores}");
+        let output = quorate(&["grade", "--lms=moodle", &assignment, &scores]);
+        (output.status.code(), Vec::from_iter(stderr(&output).split_whitespace()).join(" "))
+    };
+    let (status, messages) = export("edited-moodle-columns.csv");
+    assert_eq!(status, Some(0));
+    assert!(messages.contains("select “Allow updating records"), "{messages}");
+    assert!(messages.contains("“Grade (input)” are not imported (line 3)"), "{messages}");
+
+    let (status, messages) = export("last-week.csv");
+    assert!(status == Some(2) && messages.contains("another assignment"), "{messages}");
+}
+
+#[test]
 fn standalone_exercise_is_matched_to_a_roster() {
     let wrong = SOLUTION_LINK.replace("cut.B-ACDE", "crash.B");
     let altered = SOLUTION_LINK.replace("n5", "n6");

@@ -114,9 +114,7 @@ impl Assembler<'_> {
         for row in rows {
             let entry = row.student.map(|it| &merged[it]).or(row.entry.and_then(lms));
             row.lms = entry.cloned().unwrap_or_default();
-            if let Some(newest) = &row.lms.worksheet_row
-                && row.counts_toward_grade()
-            {
+            if let Some(newest) = &row.lms.worksheet_row {
                 newest.copy_to(self.columns, &mut row.cells);
             }
         }
