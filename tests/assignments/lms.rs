@@ -60,7 +60,7 @@ fn preview_lists_replaced_grades_and_comments() {
     };
     let comments = |book: &Gradebook| {
         let cells = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows.swap_remove(1).cells;
-        [6, 9].map(|column| cells[column].clone())
+        [6, 9].map(|column| cells[column].replace(['\u{2061}', '\u{2062}'], ""))
     };
     for mut book in grade_twice(&roster) {
         let preview = book.export_preview(CsvFormat::Moodle);

@@ -47,7 +47,8 @@ fn read_comments(book: &Gradebook, title: &str) -> Vec<String> {
     html.iter().map(|html| text_of(&html.replace("<br>\n", "\n")).replace(INVISIBLE, "")).collect()
 }
 
-const INVISIBLE: [char; 3] = ['\u{2060}', '\u{2063}', '\u{2064}'];
+pub(super) const INVISIBLE: [char; 5] =
+    ['\u{2060}', '\u{2061}', '\u{2062}', '\u{2063}', '\u{2064}'];
 
 /// Removes the tags and decodes the entities. The CSV reader has decoded `&amp;`.
 fn text_of(html: &str) -> String {
@@ -148,6 +149,28 @@ fn feedback_is_replaced_and_what_a_teacher_typed_in_moodle_stays() {
             ("- Late\nby 2 days\nSee me: x < y.".into(), true)
         );
     }
+}
+
+#[test]
+fn text_typed_between_the_marks_stays() {
+    let corrected = quiz().replace("[2]", "[1]");
+    for (old, typed, expected) in [
+        ("Read", "Ada: Read", "Ada:\nRead it again."),
+        ("again.\u{2064}", "again. Soon.", "Read it again.\nSoon."),
+        ("it", "the paper", "Read it again.\nRead the paper again."),
+    ] {
+        let mut moodle = Moodle { html: String::new() };
+        moodle.upload(&corrected, "Read it again.", English);
+        moodle.html = moodle.html.replace(old, typed);
+        for _ in 0..2 {
+            assert_eq!(moodle.upload(&corrected, "Read it again.", English).0, expected);
+        }
+    }
+
+    // A comment that was shortened in Quorate is no such case.
+    let mut moodle = Moodle { html: String::new() };
+    moodle.upload(&corrected, "Good. See me.", English);
+    assert_eq!(moodle.upload(&corrected, "Good.", English).0, "Good.");
 }
 
 #[test]

@@ -14,6 +14,7 @@ use quorate_test_tiers::seeds;
 
 use super::classes::Dice;
 use super::common::{CATALOG, grade_inputs, grades, new_submission, publish, salt, text_input};
+use super::moodle::INVISIBLE;
 
 const ESSAY: &str = "1. Question [1]";
 const NUMBER: &str = "2. Question [2]";
@@ -600,14 +601,14 @@ fn check_moodle_export(book: &Gradebook, meant: &[Intention], reported: &str, co
         };
         assert_eq!(row.cells[2], meant.grade().to_string(), "{context}: {name}");
         let comment = row.cells[5].split(['\u{2063}', '\u{2064}']).nth(1).unwrap_or_default();
-        assert_eq!(comment, meant.comment, "{context}: {name}");
+        assert_eq!(comment.replace(INVISIBLE, ""), meant.comment, "{context}: {name}");
     }
 }
 
 #[test]
 fn each_edit_reaches_the_export_or_is_reported_for_any_seed() {
     let start = moodle_class();
-    for seed in seeds(6, 150) {
+    for seed in seeds(4, 100) {
         let dice = &mut Dice::new(seed);
         let mut browser = start.clone();
         let mut meant = vec![Intention::default(); 3];

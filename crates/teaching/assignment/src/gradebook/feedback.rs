@@ -9,11 +9,16 @@ use quorate_core::tr;
 use super::identity::single_line;
 use super::stored::alternatives;
 use super::{Decision, Gradebook, Row, RowStatus};
+use crate::student_copy::digest;
 use crate::table::{WORD_JOINER, unescape_formulas};
 
 /// The invisible characters around a comment or reason. Unlike a tag, they survive a download.
 const START: char = '\u{2063}';
 const END: char = '\u{2064}';
+/// The invisible digits of the checksum after [`START`], which reveals an edit between the marks.
+/// A click at the start of Moodle's editor is enough to put the cursor there.
+const BINARY_DIGITS: [char; 2] = ['\u{2061}', '\u{2062}'];
+const CHECKSUM_BITS: usize = 10;
 /// Stands for Quorate's text while a downloaded comment is taken apart.
 const OWN: char = START;
 const SEPARATOR: &str = " / ";
@@ -101,8 +106,9 @@ impl Gradebook {
         let text = unescape_formulas(downloaded).replace(WORD_JOINER, "");
         let text = trim_lines(&text.replace(DOWNLOADED_BREAK, "\n"));
 
-        let text = without_marked_text(&text);
-        let text = without_comment(&text, &self.decided(row, Decision::Comment));
+        let comment = self.decided(row, Decision::Comment);
+        let text = without_marked_text(&text, &comment);
+        let text = without_comment(&text, &comment);
         let text = self.without_item_lines(&text, row);
 
         let (before, after) = text.split_once(OWN).unwrap_or((&text, ""));
@@ -182,25 +188,46 @@ impl<'a> ItemLine<'a> {
 
 /// Encloses text in the marks, and protects it from the emoticon filter.
 fn mark(text: &str) -> String {
-    let mut text = text.trim().replace([START, END], "");
+    let mut text = without_marks(text.trim());
+    // The CSV reader will decode this entity.
+    let checksum = checksum(&text.replace("&amp;", "&"));
     for emoticon in EMOTICONS.split(' ').chain([EMOTICON_WITH_SPACE]) {
         let (first, rest) = emoticon.split_at(1);
         text = text.replace(emoticon, &format!("{first}{WORD_JOINER}{rest}"));
     }
-    format!("{START}{text}{END}")
+    format!("{START}{checksum}{text}{END}")
 }
 
-/// Replaces the text between the marks. Text that has lost a mark was edited in Moodle, and stays.
-fn without_marked_text(text: &str) -> String {
+/// Covers only the letters and digits, because a download changes the spacing and the escapes.
+fn checksum(text: &str) -> String {
+    let hash = digest(&text.replace(|character: char| !character.is_alphanumeric(), ""));
+    (0..CHECKSUM_BITS).map(|bit| BINARY_DIGITS[usize::from(hash >> bit & 1 == 1)]).collect()
+}
+
+fn without_marks(text: &str) -> String {
+    text.replace([START, END], "").replace(BINARY_DIGITS, "")
+}
+
+/// Replaces the text between the marks. If a teacher has edited it in Moodle, it stays, except for
+/// an intact copy of the current comment.
+fn without_marked_text(text: &str, comment: &str) -> String {
     let mut pieces = text.split(START);
-    let mut kept = pieces.next().unwrap_or_default().to_owned();
+    let mut kept = without_marks(pieces.next().unwrap_or_default());
     for piece in pieces {
-        match piece.split_once(END) {
-            Some((_, after)) => kept += &format!("{OWN}{after}"),
-            None => kept += piece,
+        let (marked, after) = piece.split_once(END).unwrap_or((piece, ""));
+        let content = without_marks(marked);
+        if marked.starts_with(&checksum(&content)) {
+            kept.push(OWN);
+        } else {
+            let mut starts = content.char_indices().map(|(start, _)| content.split_at(start));
+            let copy =
+                starts.find_map(|(before, rest)| Some((before, strip_words(rest, comment)?)));
+            let (before, rest) = copy.unwrap_or(("", &content));
+            kept.extend([before, &OWN.to_string(), rest]);
         }
+        kept += &without_marks(after);
     }
-    kept.replace(END, "")
+    kept
 }
 
 /// Replaces an unmarked copy of the comment at the start of a line. Releases up to 1.9 did not
@@ -257,7 +284,7 @@ fn trim_lines(text: &str) -> String {
 
 /// Returns a comment on one line, without the invisible characters that an export adds.
 pub(super) fn visible(comment: &str) -> String {
-    single_line(&unescape_formulas(comment).replace([START, END, WORD_JOINER], ""))
+    single_line(&without_marks(&unescape_formulas(comment)).replace(WORD_JOINER, ""))
 }
 
 pub(super) fn escape_html(text: &str) -> String {

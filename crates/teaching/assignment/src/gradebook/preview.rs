@@ -124,10 +124,10 @@ impl Gradebook {
                 }
             }
 
-            // A download does not keep the line breaks, so only the words are compared.
+            // A download loses the line breaks, and the CSV reader decodes `&amp;`.
             let old = visible(&row.lms.comment);
             let new = visible(&self.moodle_comment(row));
-            let has_changed = old.replace(' ', "") != new.replace(' ', "");
+            let has_changed = old.replace(' ', "") != new.replace("&amp;", "&").replace(' ', "");
             if format != CsvFormat::Canvas && !old.is_empty() && has_changed {
                 preview.changes.push(change(ChangedField::Comment, &old, new));
             }
