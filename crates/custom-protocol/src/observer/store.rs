@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 
 use quorate_core::{
     Command, DeliveredContent, Digest, Finding, NodeId, Operation, OperationResult, RequestId,
-    Text, text,
+    Service, Text, text,
 };
-use quorate_history_checker::{OnlineChecker, Store, Verdict};
+use quorate_history_checker::{OnlineChecker, ServiceModel, Verdict};
 
 use super::clients::format_result;
 use super::deliveries::describe;
@@ -21,7 +21,7 @@ const RESULTS_MAX: usize = 8;
 
 #[derive(Clone)]
 pub(super) struct StoreChecker {
-    checker: OnlineChecker<Store>,
+    checker: OnlineChecker<ServiceModel>,
     requests: BTreeMap<NodeId, LatestRequest>,
     /// The checker's logical clock, which counts invocations and responses.
     events: u64,
@@ -51,7 +51,7 @@ impl LatestRequest {
 impl StoreChecker {
     pub(super) fn new() -> Self {
         Self {
-            checker: OnlineChecker::new(Store::default()),
+            checker: OnlineChecker::new(ServiceModel(Service::RequestResponse)),
             requests: BTreeMap::new(),
             events: 0,
             verdict: Verdict::Yes,
