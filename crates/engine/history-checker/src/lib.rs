@@ -6,7 +6,7 @@
 //! A history is **linearizable** if each operation can be assigned a point between its invocation
 //! and its response, such that running the operations in that order on a sequential object produces
 //! the observed results (Herlihy and Wing, 1990). A [`Model`] is the sequential specification of
-//! that object. The problem is NP-complete, but three optimizations make the search fast in
+//! that object. The problem is NP-complete, but these optimizations make the search fast in
 //! practice:
 //!
 //! * *Memoization.* Wing and Gong (1993) try each operation that can come next, and backtrack when
@@ -16,6 +16,10 @@
 //!   take much longer to check than others, so the keys are searched round-robin, with a step
 //!   budget that doubles each round.
 //! * *Eager reads.* A read that matches the current state is linearized immediately.
+//! * *Unobserved writes.* On a key with only reads and writes, a write without a response is
+//!   ignored unless some read returned its value.
+//! * *Unique values.* On such a key, a value with only one write is not overwritten before its last
+//!   read, and a stale read of it ends the search without backtracking.
 //!
 //! The search is bounded. If it reaches a limit, the [`Verdict`] is *unknown*.
 //!

@@ -81,7 +81,8 @@ impl<M: Model> InternedModel<M> {
 
     /// Applies an input and returns the next state and the output.
     pub(crate) fn apply(&mut self, state: u32, input: u32) -> (u32, u32) {
-        let slot = state as usize * self.row_length + input as usize;
+        // With 65,536 distinct values, the product exceeds a 32-bit `usize`.
+        let slot = (state as usize).saturating_mul(self.row_length).saturating_add(input as usize);
         if let Some(transitions) =
             self.transitions.get(slot).filter(|transitions| transitions.0 != NO_INDEX)
         {

@@ -9,6 +9,8 @@ mod online;
 mod partition;
 mod report;
 mod search;
+mod unique;
+mod values;
 
 pub use check::{Bounds, Check, CheckProgress, check, sequential};
 pub use diagram::{Bar, Mark, bars};

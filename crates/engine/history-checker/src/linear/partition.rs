@@ -1,6 +1,8 @@
 //! One partition of a history, preprocessed for the search.
 
 use super::interned::{InternedModel, Interner, NO_INDEX};
+use super::unique::UniqueValues;
+use super::values::Values;
 use crate::history::Event;
 use crate::model::{HistoryOf, Model};
 
@@ -14,7 +16,7 @@ pub(crate) enum Precedence {
 }
 
 /// The interned operations on one key. Reads with unknown results add no constraint and are
-/// omitted.
+/// omitted, as are open writes that no read [observed](Values::is_observed).
 #[derive(Clone)]
 pub(crate) struct Partition<M: Model> {
     pub(crate) interned_model: InternedModel<M>,
@@ -26,6 +28,7 @@ pub(crate) struct Partition<M: Model> {
     /// The invocations in time order, interleaved with the responses if real-time order applies.
     pub(crate) events: Vec<OperationEvent>,
     pub(crate) order: Precedence,
+    pub(super) unique_values: UniqueValues,
 }
 
 /// An operation with interned input and output.
@@ -36,6 +39,8 @@ pub(crate) struct Operation {
     pub(crate) input: u32,
     /// The result, or `NO_INDEX` if it is unknown.
     pub(crate) output: u32,
+    /// The [value](Values) written or read, or `NO_INDEX` if the key has other kinds of operation.
+    pub(crate) value: u32,
     /// Whether the operation leaves every state unchanged.
     pub(crate) is_read_only: bool,
     /// Whether the operation can remove or overwrite data that earlier operations added.
@@ -66,12 +71,14 @@ impl<M: Model> Partition<M> {
         is_relaxed: &dyn Fn(usize) -> bool,
         order: Precedence,
     ) -> Self {
-        let mut interned_model = InternedModel::new(model);
         let all_calls = history.calls();
         let open = |call: usize| is_relaxed(call) || all_calls[call].is_open();
+        let values = Values::new(&model, history, calls, &open);
+        let mut interned_model = InternedModel::new(model);
         let is_irrelevant = |call: usize| {
             let unknown = is_relaxed(call) || all_calls[call].output.is_none();
-            unknown && interned_model.is_read_only(&all_calls[call].input, None)
+            (unknown && interned_model.is_read_only(&all_calls[call].input, None))
+                || (open(call) && values.as_ref().is_some_and(|values| !values.is_observed(call)))
         };
         let relevant: Vec<usize> =
             calls.iter().copied().filter(|call| !is_irrelevant(*call)).collect();
@@ -96,6 +103,7 @@ impl<M: Model> Partition<M> {
                 call,
                 input,
                 output,
+                value: values.as_ref().map_or(NO_INDEX, |values| values.id(call)),
                 is_read_only,
                 is_destructive,
                 predecessor: NO_INDEX,
@@ -124,8 +132,13 @@ impl<M: Model> Partition<M> {
             is_included.then_some(OperationEvent { operation, is_response: event.is_response })
         };
         let events = history.sorted_events(relevant.iter().copied());
-        let events = events.into_iter().filter_map(to_event).collect();
-        Self { interned_model, operations, completed_count: completed_calls.len(), events, order }
+        let events: Vec<_> = events.into_iter().filter_map(to_event).collect();
+        let unique_values = match values {
+            Some(_) => UniqueValues::new(&operations, &events),
+            None => UniqueValues::default(),
+        };
+        let completed_count = completed_calls.len();
+        Self { interned_model, operations, completed_count, events, order, unique_values }
     }
 
     /// Returns true if an operation is open, meaning that it may take effect at any time after its

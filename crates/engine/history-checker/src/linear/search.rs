@@ -96,7 +96,9 @@ impl<M: Model> Search<M> {
             stack: Vec::new(),
             remaining,
             reads_first: true,
-            lookahead: M::SUPPORTS_LOOKAHEAD,
+            // Lookahead would prune every path to a response that is known to be impossible.
+            lookahead: M::SUPPORTS_LOOKAHEAD
+                && partition.unique_values.impossible_response.is_none(),
             only_grows: M::MONOTONE
                 && !partition.operations.iter().any(|operation| operation.is_destructive),
             result: (remaining == 0).then_some(true),
@@ -149,6 +151,9 @@ impl<M: Model> Search<M> {
         if blocked && self.reads_first {
             self.reads_first = false;
             self.cursor = self.links[end as usize].next;
+        } else if self.partition.unique_values.impossible_response == Some(self.cursor as usize) {
+            // Every earlier response is explained, and no other order could explain this one.
+            self.result = Some(false);
         } else if blocked {
             self.backtrack();
         } else {
@@ -172,6 +177,10 @@ impl<M: Model> Search<M> {
                 .is_some_and(is_blocked);
         if is_blocked(&operation) || equivalent_first || operation.is_read_only != self.reads_first
         {
+            self.cursor = next;
+            return;
+        }
+        if !operation.is_read_only && self.is_value_needed() {
             self.cursor = next;
             return;
         }
@@ -219,6 +228,13 @@ impl<M: Model> Search<M> {
                 self.cursor = next;
             }
         }
+    }
+
+    /// Returns true if a remaining read returns the current value, and no write can restore it.
+    fn is_value_needed(&self) -> bool {
+        let Some(frame) = self.stack.last() else { return false };
+        let value = self.partition.operations[frame.operation as usize].value;
+        !self.linearized.contains(self.partition.unique_values.last_read(value))
     }
 
     /// Returns true if another candidate has the same input and output but an earlier response. The

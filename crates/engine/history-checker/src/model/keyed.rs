@@ -60,6 +60,10 @@ impl<M: Model> Model for Keyed<M> {
         self.model.is_read_only(input, output)
     }
 
+    fn is_blind_write(&self, (_, input): &Self::Input) -> bool {
+        self.model.is_blind_write(input)
+    }
+
     fn is_destructive(&self, (_, input): &Self::Input) -> bool {
         self.model.is_destructive(input)
     }

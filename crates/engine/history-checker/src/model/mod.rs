@@ -67,6 +67,13 @@ pub trait Model: Clone {
     /// unchanged. If `output` is `None`, this must be true for every possible output.
     fn is_read_only(&self, input: &Self::Input, output: Option<&Self::Output>) -> bool;
 
+    /// Returns true if an operation replaces the whole state, and neither the new state nor the
+    /// result depends on the old state. False is always safe, but disables the shortcuts for keys
+    /// that have only reads and writes.
+    fn is_blind_write(&self, _input: &Self::Input) -> bool {
+        false
+    }
+
     /// Returns true if an operation can remove or overwrite data that earlier operations added.
     fn is_destructive(&self, _input: &Self::Input) -> bool {
         false

@@ -84,6 +84,10 @@ impl Model for Register {
         String::new()
     }
 
+    fn is_blind_write(&self, input: &RegisterInput) -> bool {
+        matches!(input, RegisterInput::Write(_))
+    }
+
     fn is_read_only(&self, input: &RegisterInput, output: Option<&RegisterOutput>) -> bool {
         *input == RegisterInput::Read || output == Some(&RegisterOutput::Mismatch)
     }

@@ -6,6 +6,9 @@ use super::{Decision, Model, Store};
 
 /// A [`Decision`] if the service is a single decision, and otherwise a [`Store`]. One type for both
 /// means that the simulator contains only one copy of the checker.
+///
+/// It declares no [blind writes](Model::is_blind_write). Search steps count toward the limits of a
+/// run, so a different search could change a released link's verdict or a stored solution's grade.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServiceModel(pub Service);
 

@@ -82,6 +82,10 @@ impl Model for Store {
         key.name().to_owned()
     }
 
+    fn is_blind_write(&self, input: &Operation) -> bool {
+        matches!(input, Operation::Set { .. } | Operation::Delete { .. })
+    }
+
     fn is_read_only(&self, input: &Operation, output: Option<&OperationResult>) -> bool {
         matches!(input, Operation::Get { .. })
             || matches!(output, Some(OperationResult::Mismatch(_)))

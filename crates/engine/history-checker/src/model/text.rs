@@ -56,6 +56,10 @@ impl Model for TextStore {
         key.clone()
     }
 
+    fn is_blind_write(&self, input: &TextInput) -> bool {
+        matches!(input, TextInput::Put(..))
+    }
+
     fn is_destructive(&self, input: &TextInput) -> bool {
         matches!(input, TextInput::Put(..))
     }

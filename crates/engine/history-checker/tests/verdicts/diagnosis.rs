@@ -129,13 +129,15 @@ fn model_is_inferred_from_the_operations() {
 /// Builds a history in which concurrent writes make the search expensive. They are followed by a
 /// stale read on line `writers + 4`, and by twenty correct operations.
 fn stale_read_after_concurrent_writes(writers: usize) -> String {
-    let mut rows = vec!["client,call,value,invoked,returned,answer".to_owned()];
+    let mut rows = vec!["client,call,value,invoked,returned,answer,expected".to_owned()];
     rows.extend((0..writers).map(|it| format!("w{it},write,{it},{it},{},", it + 50)));
     rows.push("X,write,100,100,101,\nX,write,101,102,103,\nY,read,,104,105,100".to_owned());
     for time in (200..240).step_by(4) {
         rows.push(format!("X,write,{time},{time},{},", time + 1));
         rows.push(format!("Y,read,,{},{},{time}", time + 2, time + 3));
     }
+    // A key with only reads and writes would need no backtracking.
+    rows.push("X,cas,1,300,,,0".to_owned());
     rows.join("\n")
 }
 

@@ -10,6 +10,7 @@ mod linearizable;
 mod long;
 mod published;
 mod sequential;
+mod timeouts;
 mod values;
 mod weak;
 mod workloads;

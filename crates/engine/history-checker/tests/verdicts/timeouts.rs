@@ -1,0 +1,178 @@
+//! Tests the shortcuts for keys that have only reads and writes, and that other keys take none.
+
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use quorate_core::{Digest, Key, Operation, OperationResult, Service};
+use quorate_history_checker::{
+    Bounds, ConsistencyReport, HistoryOf, Model, Register, RegisterInput, RegisterOutput,
+    ServiceModel, Store, TextInput, TextOutput, TextStore, Verdict, check,
+};
+use quorate_test_tiers::{by_tier, cases};
+
+use crate::common::{Plan, brute_force, execute, plans};
+
+/// Compares the checker with brute force on short histories in which a third of the operations time
+/// out. The seed is fixed.
+fn assert_matches_brute_force<M: Model>(
+    model: &M,
+    input: impl Strategy<Value = M::Input> + 'static,
+    wrong_output: impl Strategy<Value = M::Output> + 'static,
+) {
+    const LENGTH_MAX: usize = 7;
+    let timeouts = prop::collection::vec(prop::bool::weighted(0.35), LENGTH_MAX);
+    let config =
+        Config { cases: by_tier(1_500, 20_000), failure_persistence: None, ..Config::default() };
+    let mut runner =
+        TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
+    let result = runner.run(
+        &(plans(LENGTH_MAX, 3, input, wrong_output), timeouts),
+        |(mut plans, timeouts)| {
+            for (plan, is_timeout) in plans.iter_mut().zip(timeouts) {
+                plan.open = is_timeout;
+            }
+            let history = execute(model, &plans, false);
+            let expected = if brute_force(model, &history) { Verdict::Yes } else { Verdict::No };
+            prop_assert_eq!(check(model.clone(), &history, Bounds::default()).verdict, expected);
+            Ok(())
+        },
+    );
+    result.expect("the checker agrees with brute force");
+}
+
+#[test]
+fn stores_match_brute_force() {
+    let key = Key::X;
+    let input = prop_oneof![
+        5 => Just(Operation::Get { key }),
+        5 => (0_i64..3).prop_map(move |value| Operation::Set { key, value }),
+        2 => Just(Operation::Delete { key }),
+        1 => Just(Operation::Add { key, value: 1 }),
+        2 => (0_i64..3, 0_i64..3)
+            .prop_map(move |(expected, value)| Operation::Cas { key, expected, value }),
+    ];
+    let wrong_output = || prop::option::of(0_i64..4).prop_map(OperationResult::Value);
+    assert_matches_brute_force(&Store::default(), input.clone(), wrong_output());
+    // Here, writing 0 deletes the key, and a failed compare-and-set hides the value that it found.
+    assert_matches_brute_force(
+        &Store { silent_mismatch: true, nil: Some(0) },
+        input,
+        wrong_output(),
+    );
+}
+
+#[test]
+fn registers_match_brute_force() {
+    let input = prop_oneof![
+        2 => Just(RegisterInput::Read),
+        3 => (0_i64..3).prop_map(RegisterInput::Write),
+        1 => (0_i64..3, 0_i64..3).prop_map(|(from, to)| RegisterInput::Cas(from, to)),
+    ];
+    let wrong_output = prop::option::of(0_i64..3).prop_map(RegisterOutput::Value);
+    assert_matches_brute_force(&Register, input, wrong_output);
+}
+
+#[test]
+fn text_stores_match_brute_force() {
+    let word = || prop::sample::select(vec!["", "a", "b", "ab"]).prop_map(str::to_owned);
+    let input = prop_oneof![
+        3 => Just(TextInput::Get("k".to_owned())),
+        3 => word().prop_map(|word| TextInput::Put("k".to_owned(), word)),
+        1 => word().prop_map(|word| TextInput::Append("k".to_owned(), word)),
+    ];
+    assert_matches_brute_force(&TextStore::default(), input, word().prop_map(TextOutput::Value));
+}
+
+/// The simulator's model declares no blind writes, so its search takes no shortcuts.
+#[test]
+fn shortcuts_change_neither_the_verdict_nor_the_invalid_response_for_any_seed() {
+    let key = Key::X;
+    let input = prop_oneof![
+        6 => Just(Operation::Get { key }),
+        5 => (0_i64..12).prop_map(move |value| Operation::Set { key, value }),
+        1 => Just(Operation::Delete { key }),
+    ];
+    let wrong_output = prop::option::of(0_i64..12).prop_map(OperationResult::Value);
+    let histories = (plans(20, 5, input, wrong_output), any::<bool>());
+    let config =
+        Config { cases: cases(1_000, 20_000), failure_persistence: None, ..Config::default() };
+    let result = TestRunner::new(config).run(&histories, |(mut plans, has_distinct_times)| {
+        // Most wrong results should be stale, rather than never written.
+        let written: Vec<_> =
+            plans.iter().map(|plan| Store::default().apply(&None, &plan.input).1).collect();
+        for plan in &mut plans {
+            let is_read = plan.input == Operation::Get { key };
+            plan.wrong_output =
+                plan.wrong_output.filter(|output| is_read && written.contains(output));
+        }
+        let history = execute(&Store::default(), &plans, has_distinct_times);
+        let summary = |report: ConsistencyReport<Key>| {
+            (report.verdict, report.contradiction.map(|found| found.invalid_call))
+        };
+        prop_assert_eq!(
+            summary(check(Store::default(), &history, Bounds::default())),
+            summary(check(ServiceModel(Service::RequestResponse), &history, Bounds::default()))
+        );
+        Ok(())
+    });
+    result.expect("both searches agree");
+}
+
+/// Ten clients read and write unique values without a pause. One operation in 16 times out, and
+/// half of those are lost. If `is_stale`, a final read returns the first value that was written.
+fn recording<M: Model>(
+    model: &M,
+    read: &M::Input,
+    write: fn(i64) -> M::Input,
+    operations: u64,
+    is_stale: bool,
+) -> HistoryOf<M> {
+    let plan = |index: u64| {
+        let random = |purpose: u64, bound: u64| Digest::of(&(index, purpose)) % bound;
+        let is_write = index == 0 || random(0, 2) == 0;
+        Plan {
+            process: (index % 10) as u32,
+            delays: (1, random(1, 50), random(2, 50)),
+            input: if is_write { write(index as i64) } else { read.clone() },
+            wrong_output: None,
+            open: index > 0 && random(3, 16) == 0,
+            unknown_output: false,
+            lost: random(4, 2) == 0,
+        }
+    };
+    let mut plans: Vec<_> = (0..operations).map(plan).collect();
+    if is_stale {
+        let (first_state, _) = model.apply(&model.initial_state(), &write(0));
+        let wrong_output = Some(model.apply(&first_state, read).1);
+        plans.push(Plan {
+            delays: (1_000_000, 1, 1),
+            input: read.clone(),
+            wrong_output,
+            ..plan(0)
+        });
+    }
+    execute(model, &plans, false)
+}
+
+fn assert_linear_steps<M: Model>(model: &M, read: &M::Input, write: fn(i64) -> M::Input) {
+    const STEPS_PER_OPERATION: u64 = 15;
+    for operations in [300, 3_000] {
+        let bounds = Bounds { steps: STEPS_PER_OPERATION * operations, ..Bounds::default() };
+        let valid = recording(model, read, write, operations, false);
+        assert_eq!(check(model.clone(), &valid, bounds).verdict, Verdict::Yes);
+
+        let stale = recording(model, read, write, operations, true);
+        let contradiction = check(model.clone(), &stale, bounds).contradiction;
+        assert_eq!(contradiction.expect("a violation").invalid_call, Some(stale.len() - 1));
+    }
+}
+
+#[test]
+fn a_recording_with_timeouts_takes_linear_steps() {
+    assert_linear_steps(&Register, &RegisterInput::Read, RegisterInput::Write);
+    assert_linear_steps(&Store::default(), &Operation::Get { key: Key::X }, |value| {
+        Operation::Set { key: Key::X, value }
+    });
+    assert_linear_steps(&TextStore::default(), &TextInput::Get("k".to_owned()), |value| {
+        TextInput::Put("k".to_owned(), value.to_string())
+    });
+}
