@@ -45,6 +45,17 @@ fn the_check_can_be_relaxed() {
 }
 
 #[test]
+fn a_misrecorded_read_is_an_error_unless_it_is_the_initial_value() {
+    let page = PageBuilder::new("#/gallery").open();
+    let history =
+        r#"{"client":1,"call":"get","key":"k","invoked":1,"returned":2,"answer":"(nil)"}"#;
+    drop_file(&page, "history.jsonl", history);
+    page.wait_for_text("use null if the read found no value");
+    page.find("textbox", "Initial value (optional)").press("(nil)");
+    page.wait_for_text("The numbers show a prefix of a valid linearization.");
+}
+
+#[test]
 fn history_panel_opens_a_chosen_file() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reads-zero.log");
     std::fs::write(&path, READS_ZERO).expect("the directory is writable");

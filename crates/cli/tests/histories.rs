@@ -115,6 +115,12 @@ fn exported_histories_agree_across_formats() {
         }
         let decision = check(&stdout(&native), &["--model", "decision"]);
         let native = check(&stdout(&native), &["--model", "kv", "--json"]);
+        let decided = decision.status.code() == Some(0);
+        // Consensus and the replicated set do not answer an update with the key's new value.
+        let is_store = !decided && !scenario.contains("crdt-set");
+        if !is_store && stderr(&native).contains("invalid \"answer\"") {
+            continue;
+        }
         let jepsen = check(&stdout(&jepsen), &["--model", "kv", "--format", "jepsen", "--json"]);
         let edn = check(&stdout(&edn), &["--model", "kv", "--json"]);
         let native = parse_json_output(&native, &["operations", "linearizable"]);
@@ -126,7 +132,6 @@ fn exported_histories_agree_across_formats() {
             assert_eq!(native[key], edn[key], "{scenario}");
         }
         // A Jepsen log cannot express the decided value of single-decree consensus.
-        let decided = decision.status.code() == Some(0);
         let verdicts_agree = native["linearizable"] == jepsen["linearizable"];
         assert!(
             verdicts_agree || (decided && (jepsen["linearizable"] == true || jepsen["ok"] == 0)),
@@ -221,6 +226,16 @@ fn corrupted_number_gets_a_warning() {
     };
     assert!(warnings("#REF!", "7").contains("line 2: this value is a string, but other values"));
     assert_eq!([warnings("red", "blue"), warnings("7", "8")], ["", ""]);
+}
+
+#[test]
+fn a_misrecorded_read_is_an_error_unless_it_is_the_initial_value() {
+    let history =
+        r#"{"client":1,"call":"get","key":"k","invoked":1,"returned":2,"answer":"(nil)"}"#;
+    let output = check(history, &["--model", "kv"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("standard input: line 1: no operation wrote"));
+    assert_eq!(check(history, &["--model", "kv", "--start", "(nil)"]).status.code(), Some(0));
 }
 
 #[test]

@@ -165,9 +165,9 @@ fn parse(
         // An error without a line number means that the format does not support the model.
         to_error(if error.line > 0 { name } else { "--model" }, &error)
     })?;
-    if let Some(start) = &options.start {
-        history.history.set_initial_state(start).map_err(|error| to_error("--start", &error))?;
-    }
+    history
+        .start_from(options.start.as_deref())
+        .map_err(|error| to_error(if error.line > 0 { name } else { "--start" }, &error))?;
     if options.ignore_nil_reads {
         history.ignore_nil_reads().map_err(|error| to_error("--ignore-nil-reads", &error))?;
     }

@@ -168,7 +168,7 @@ impl Failure {
         let advice = if history.format == Format::Quorate {
             tr!(
                 language,
-                "If its outcome is unknown, as after a timeout, omit \"returned\" and \"outcome\"."
+                "If its outcome is unknown, as after a timeout, set \"outcome\" to \"unknown\"."
             )
         } else {
             tr!(

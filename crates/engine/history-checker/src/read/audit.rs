@@ -2,7 +2,7 @@
 //! were silently ignored because of its field name, the check would accept almost any history.
 
 use super::ModelKind;
-use super::line::Line;
+use super::line::{Line, Outcome, means_unknown};
 use super::summary::{IgnoredFieldTracker, MissingData, Summary};
 use super::transactions;
 use super::value::Value;
@@ -16,7 +16,7 @@ const ERROR_FLAGS: [&str; 5] = ["error", "err", "exception", "failed", "timeout"
 const SUCCESS_FLAGS: [&str; 8] =
     ["ok", "success", "succeeded", "status", "result", "output", "swapped", "acquired"];
 /// Values that indicate a failure, whichever field they appear in.
-const FAILURE_VALUES: [&str; 9] =
+pub(super) const FAILURE_VALUES: [&str; 9] =
     ["fail", "failed", "failure", "error", "info", "timeout", "unknown", "refused", "mismatch"];
 
 /// Builds the [`Summary`] of a history.
@@ -43,7 +43,7 @@ impl Audit {
             let evidence = self.fields.record("value".to_owned(), line.number);
             match &line.answer {
                 Some(answer) if answer != value => evidence.rule_out(MissingData::Answer),
-                None if is_completed(line) => evidence.suspect(MissingData::Answer, line.number),
+                None if line.is_completed() => evidence.suspect(MissingData::Answer, line.number),
                 _ => {}
             }
         }
@@ -56,7 +56,7 @@ impl Audit {
             "cas" => self.kind == ModelKind::CasRegister,
             call => ["write", "put", "append", "enqueue"].contains(&call),
         };
-        let Some(answer) = line.answer.as_ref().filter(|_| is_unused && is_completed(line)) else {
+        let Some(answer) = line.answer.as_ref().filter(|_| is_unused && line.is_completed()) else {
             return;
         };
         // A failed compare-and-set may return the value that it found, which can equal its own.
@@ -72,22 +72,24 @@ impl Audit {
     fn examine_field(&mut self, line: &Line<'_>, name: String, value: &Value<'_>) {
         let lowercase = name.to_ascii_lowercase();
         let evidence = self.fields.record(name, line.number);
-        let lacks_result = is_completed(line) && line.answer.is_none();
+        let lacks_result = line.is_completed() && line.answer.is_none();
         // Many clients record `null` for every update, whether or not it succeeds.
-        let has_nil_result =
-            is_completed(line) && !is_read(line) && line.answer.as_ref().is_some_and(Value::is_nil);
+        let has_nil_result = line.is_completed() && line.answer.as_ref().is_some_and(Value::is_nil);
         if (lacks_result || has_nil_result)
+            && !is_read(line)
             && line.outcome.is_none()
             && reports_failure(&lowercase, value)
         {
             // If an operation returns a Boolean, `false` is its result and does not indicate a
             // failure.
-            let is_result =
-                is_read(line) || self.kind == ModelKind::Set && value.boolean().is_some();
+            let is_result = self.kind == ModelKind::Set && value.boolean().is_some();
             evidence.suspect(
                 if is_result { MissingData::Answer } else { MissingData::Outcome },
                 line.number,
             );
+        }
+        if may_have_timed_out(line, &lowercase, value) {
+            evidence.suspect(MissingData::Timeout, line.number);
         }
         if METADATA_FIELDS.contains(&lowercase.as_str()) || line.is_refused() {
             return;
@@ -148,7 +150,8 @@ impl Audit {
             } else {
                 summary.info += 1;
                 let has_answer = line.answer.as_ref().is_some_and(|it| !it.is_nil());
-                summary.missing_times += usize::from(has_answer || line.outcome.is_some());
+                let has_outcome = !matches!(line.outcome, None | Some(Outcome::Unknown));
+                summary.missing_times += usize::from(has_answer || has_outcome);
             }
         }
         summary
@@ -181,10 +184,6 @@ fn string_among_numbers(lines: &[Line<'_>]) -> Option<usize> {
     Some(first_with(|value| value.text().is_some())?.number)
 }
 
-fn is_completed(line: &Line<'_>) -> bool {
-    line.returned.is_some() && !line.is_refused()
-}
-
 fn is_read(line: &Line<'_>) -> bool {
     match line.call() {
         "transaction" => line.value.as_ref().is_some_and(transactions::has_reads),
@@ -193,7 +192,23 @@ fn is_read(line: &Line<'_>) -> bool {
 }
 
 fn is_read_without_result(line: &Line<'_>) -> bool {
-    is_read(line) && is_completed(line) && line.answer.is_none()
+    is_read(line) && line.is_completed() && line.answer.is_none()
+}
+
+/// True if a field casts doubt on the result or the refusal that a line records.
+fn may_have_timed_out(line: &Line<'_>, name: &str, value: &Value<'_>) -> bool {
+    if !reports_failure(name, value) && !value.name().is_some_and(means_unknown) {
+        return false;
+    }
+    // Many clients return `null` from a read that fails.
+    if is_read(line) {
+        let is_nil = line.answer.as_ref().is_some_and(Value::is_nil);
+        return is_nil && line.is_completed() && line.outcome.is_none();
+    }
+    let text = format!("{name} {}", value.label()).to_ascii_lowercase();
+    let mentions_timeout =
+        ["timeout", "timed out", "deadline"].iter().any(|word| text.contains(word));
+    mentions_timeout && (line.returned.is_some() || line.is_refused())
 }
 
 pub(super) fn reports_failure(name: &str, value: &Value<'_>) -> bool {

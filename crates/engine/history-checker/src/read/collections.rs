@@ -85,7 +85,8 @@ impl QueueParser {
                 return Err(ReadError::new(
                     drain.line,
                     text!(
-                        "a drain with an unknown outcome is not supported\nend it with :ok or :fail"
+                        "a drain with an unknown outcome is not supported\nend the history before \
+                         this line"
                     ),
                     ":drain",
                 ));

@@ -161,6 +161,7 @@ fn read_events<O: OperationParser>(
         history,
         processes,
         summary,
+        misrecorded_read: None,
         timestamps: vec![],
         lines,
     })

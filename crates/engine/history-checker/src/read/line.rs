@@ -39,12 +39,34 @@ pub(super) fn is_call(name: &str) -> bool {
     CALLS.iter().any(|call| call.eq_ignore_ascii_case(name))
 }
 
+/// True for a word that records an unknown outcome, however it is capitalized or hyphenated.
+pub(super) fn means_unknown(word: &str) -> bool {
+    let letters = word.replace([' ', '-', '_'], "").to_ascii_lowercase();
+    ["unknown", "timeout", "timedout", "info", "indeterminate"].contains(&letters.as_str())
+}
+
 /// The outcome of an operation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Outcome {
     Done,
     Mismatch,
     Refused,
+    /// The operation may take effect at any later time, or never.
+    Unknown,
+}
+
+impl Outcome {
+    /// Words such as `fail` and `error` are invalid, because logs use them both for requests that
+    /// had no effect and for timeouts.
+    fn parse(value: &Value<'_>, is_cas: bool) -> Option<Self> {
+        match value.name()?.to_ascii_lowercase().as_str() {
+            "done" | "ok" => Some(Self::Done),
+            "refused" => Some(Self::Refused),
+            "mismatch" if is_cas => Some(Self::Mismatch),
+            word if means_unknown(word) => Some(Self::Unknown),
+            _ => None,
+        }
+    }
 }
 
 /// A parsed operation record.
@@ -53,7 +75,7 @@ pub(super) struct Line<'a> {
     pub(super) client: u32,
     pub(super) invoked: Decimal,
     pub(super) returned: Option<Decimal>,
-    /// True if `returned` is `null`, as opposed to absent.
+    /// True if the outcome is unknown or `returned` is `null`, as opposed to absent.
     pub(super) is_explicitly_pending: bool,
     call: Option<Value<'a>>,
     pub(super) outcome: Option<Outcome>,
@@ -72,17 +94,30 @@ impl<'a> Line<'a> {
     ) -> Result<Self, ReadError> {
         let error = |problem, value: Option<&Value<'_>>| error_at(number, problem, value);
         check_required_fields(record, number)?;
-        let [client, call, invoked, returned, key, value, expected, mut answer, outcome] =
+        let [client, call, invoked, mut returned, key, value, expected, mut answer, outcome] =
             FIELDS.map(|name| record.take(name));
         if let Some(name) = FIELDS.into_iter().find(|name| record.get(name).is_some()) {
             return Err(error(text!("duplicate field \"{name}\""), None));
         }
-        let client = match &client {
-            Some(name @ (Value::Text(_) | Value::Number(_))) => clients.id(&name.label()),
-            other => {
-                return Err(error(text!("invalid client\nuse a name or a number"), other.as_ref()));
-            }
+        let Some(name @ (Value::Text(_) | Value::Number(_))) = &client else {
+            return Err(error(text!("invalid client\nuse a name or a number"), client.as_ref()));
         };
+        let client = clients.id(&name.label());
+
+        let is_cas = call.as_ref().and_then(Value::name) == Some("cas");
+        let parse_outcome = |value: Value<'_>| {
+            let problem = || error(messages::INVALID_OUTCOME.text(), Some(&value));
+            Outcome::parse(&value, is_cas).ok_or_else(problem)
+        };
+        let mut outcome = outcome.filter(|value| !value.is_nil()).map(parse_outcome).transpose()?;
+        let is_explicitly_pending =
+            outcome == Some(Outcome::Unknown) || returned.as_ref().is_some_and(Value::is_nil);
+        // When a client gave up, and what it logged then, say nothing about the server.
+        if outcome == Some(Outcome::Unknown) {
+            returned = None;
+            answer = None;
+        }
+
         let time = |name: &'static str, value: Option<&Value<'_>>| {
             value.and_then(Value::as_timestamp).ok_or_else(|| {
                 error(
@@ -95,29 +130,21 @@ impl<'a> Line<'a> {
             })
         };
         let invoked = time("invoked", invoked.as_ref())?;
-        let is_explicitly_pending = returned.as_ref().is_some_and(Value::is_nil);
         let end = returned.as_ref().filter(|_| !is_explicitly_pending);
         let returned = end.map(|end| time("returned", Some(end))).transpose()?;
         if returned.as_ref().is_some_and(|returned| *returned < invoked) {
             return Err(error(text!("\"returned\" is earlier than \"invoked\""), end));
         }
-        let is_cas = call.as_ref().and_then(Value::name) == Some("cas");
-        let mut outcome = match outcome.as_ref().map(Value::name) {
-            None => None,
-            Some(Some("done")) => Some(Outcome::Done),
-            Some(Some("refused")) => Some(Outcome::Refused),
-            Some(Some("mismatch")) if is_cas => Some(Outcome::Mismatch),
-            Some(_) => {
-                let problem = text!("unknown outcome\nuse done, refused or mismatch (cas only)");
-                return Err(error(problem, outcome.as_ref()));
-            }
-        };
+
         // Most compare-and-set APIs return a Boolean that indicates success.
         let boolean = |field: &Option<Value<'_>>| field.as_ref().and_then(Value::boolean);
         if let (true, Some(swapped), None) = (is_cas, boolean(&answer), boolean(&value)) {
             outcome = match (swapped, outcome) {
                 (true, Some(Outcome::Mismatch | Outcome::Refused)) => {
-                    let problem = messages::CONFLICTING_OUTCOME.with(["outcome".into()]);
+                    let problem = text!(
+                        "the result contradicts \"outcome\"\ncorrect one of them; after a timeout, \
+                         set \"outcome\" to \"unknown\""
+                    );
                     return Err(error(problem, answer.as_ref()));
                 }
                 // Keep the evidence that the operation completed, for the audit.
@@ -150,6 +177,11 @@ impl<'a> Line<'a> {
         self.outcome == Some(Outcome::Refused)
     }
 
+    /// True if the operation has a response, and was not refused.
+    pub(super) fn is_completed(&self) -> bool {
+        self.returned.is_some() && !self.is_refused()
+    }
+
     pub(super) fn is_mismatch(&self) -> bool {
         self.outcome == Some(Outcome::Mismatch)
     }
@@ -179,7 +211,12 @@ fn check_required_fields(record: &Value<'_>, line: usize) -> Result<(), ReadErro
         ));
     }
     if let Some(name) = FIELDS[..REQUIRED_FIELDS].iter().find(|it| record.get(it).is_none()) {
-        return Err(error_at(line, text!("missing field \"{name}\"", name = *name), Some(record)));
+        let problem = text!(
+            "missing field \"{name}\"\nname the fields client, call, key, value, invoked, returned \
+             and answer; after a timeout, set \"outcome\" to \"unknown\"",
+            name = *name
+        );
+        return Err(error_at(line, problem, Some(record)));
     }
     Ok(())
 }

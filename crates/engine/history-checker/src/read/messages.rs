@@ -9,8 +9,10 @@ pub(crate) static JEPSEN_KINDS: &Phrase<0> = phrase!(
     "unsupported model for a Jepsen history\nuse register, cas-register, kv, queue, set, mutex or \
      multi-register"
 );
-pub(crate) static CONFLICTING_OUTCOME: &Phrase<1> =
-    phrase!("the result contradicts \"{name}\"\ncorrect one of them, or omit the result", name);
+pub(crate) static INVALID_OUTCOME: &Phrase<0> = phrase!(
+    "invalid \"outcome\"\nuse unknown after a timeout or an error, done after a success, mismatch \
+     for a cas whose comparison failed, and refused only if the request certainly had no effect"
+);
 pub(crate) static NOT_NIL: &Phrase<0> = phrase!("this operation does not accept a null value");
 pub(crate) static MIXED_ADD: &Phrase<0> =
     phrase!("add is not supported in a history with non-integer values");

@@ -20,9 +20,11 @@ mod never_written;
 mod nil_reads;
 mod objects;
 mod quorate;
+mod read_results;
 mod summary;
 mod table;
 mod transactions;
+mod update_results;
 mod value;
 mod warnings;
 
@@ -197,6 +199,8 @@ pub struct ParsedHistory {
     pub processes: Vec<String>,
     /// Outcome counts and details of any ignored input.
     pub summary: Summary,
+    /// The first read whose result looks like a recording mistake, unless it is the initial value.
+    misrecorded_read: Option<ReadError>,
     /// All distinct timestamps in the file, in ascending order. The list is empty if all timestamps
     /// are integers, because those are used directly as logical times.
     timestamps: Vec<String>,
@@ -216,6 +220,17 @@ enum SourceLines {
 }
 
 impl ParsedHistory {
+    /// Applies the user's [initial value](AnyHistory::set_initial_state), if there is one.
+    ///
+    /// Otherwise, fails if a read returned something that no operation wrote, and that looks like a
+    /// recording mistake. The search would report that read as a violation.
+    pub fn start_from(&mut self, initial_value: Option<&str>) -> Result<(), ReadError> {
+        match initial_value {
+            Some(text) => self.history.set_initial_state(text),
+            None => self.misrecorded_read.clone().map_or(Ok(()), Err),
+        }
+    }
+
     /// Formats a logical time as the corresponding timestamp in the file. For a Jepsen history,
     /// this is a line number.
     #[must_use]
@@ -251,12 +266,14 @@ pub struct ReadError {
     problem: Box<Text>,
     /// The offending input, truncated. Empty if there is none.
     input: String,
+    /// True if the model lacks the line's operation, so another model may fit better.
+    is_unknown_call: bool,
 }
 
 impl ReadError {
     pub(crate) fn new(line: usize, problem: Text, input: &str) -> Self {
         let input = printable(input.lines().next().unwrap_or_default(), 60);
-        Self { line, problem: Box::new(problem), input }
+        Self { line, problem: Box::new(problem), input, is_unknown_call: false }
     }
 
     /// Formats the line number, the cause and the offending input.
@@ -307,7 +324,8 @@ pub fn read_with_any_model(text: &str) -> (ModelKind, Result<ParsedHistory, Read
     for kind in [KeyValue, Set, Queue, Lock, Registers] {
         let Err(furthest) = &furthest_attempt.1 else { break };
         let result = read(text, Format::Quorate, kind);
-        if !result.as_ref().is_err_and(|error| error.line <= furthest.line) {
+        let progress = |error: &ReadError| (error.line, !error.is_unknown_call);
+        if !result.as_ref().is_err_and(|error| progress(error) <= progress(furthest)) {
             furthest_attempt = (kind, result);
         }
     }

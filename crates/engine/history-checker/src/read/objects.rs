@@ -394,7 +394,9 @@ impl OperationParser for LockParser {
     ) -> Result<Option<LockOutput>, ReadError> {
         fields.expect_function(if *input == LockInput::Acquire { "acquire" } else { "release" })?;
         if fields.value.and_then(Value::boolean) == Some(false) {
-            return fields.invalid_value(messages::CONFLICTING_OUTCOME.with([":type".into()]));
+            return fields.invalid_value(text!(
+                "the result contradicts \":type\"\ncorrect one of them; record a timeout as :info"
+            ));
         }
         Ok(Some(LockOutput::Done))
     }
@@ -474,7 +476,8 @@ impl OperationParser for TextParser {
             "put" => Ok(TextInput::Put(key, text()?)),
             "append" => Ok(TextInput::Append(key, text()?)),
             _ => fields.unknown_function(text!(
-                "unknown function\nthis model supports :get, :put and :append"
+                "unknown function\nthis model supports :get, :put and :append; to use :cas or \
+                 :delete, rename :get to :read and :put to :write"
             )),
         }
     }

@@ -10,16 +10,16 @@ use super::line::Line;
 use super::names::Names;
 use super::transactions::{self, TransactionParser};
 use super::value::Value;
-use super::{AnyHistory, Format, ModelKind, ParsedHistory, ReadError, SourceLines, messages};
+use super::{
+    AnyHistory, Format, ModelKind, ParsedHistory, ReadError, SourceLines, messages, read_results,
+    update_results,
+};
 use crate::history::{Call, History, LogicalTime};
 use crate::model::{
     Decision, Keyed, Lock, LockInput, LockOutput, Queue, QueueInput, QueueOutput, ReadResults,
     Register, RegisterInput, RegisterOutput, Set, SetInput, SetOutput, Store, Symbols, TextInput,
     TextOutput, TextStore, Transaction,
 };
-
-/// Placeholders that spreadsheets and data frames use for a missing value.
-const PLACEHOLDERS: [&str; 9] = ["NULL", "NA", "N/A", "#N/A", "NaN", "None", "\\N", "-", "?"];
 
 /// Parses a history from records, each paired with its starting line number.
 pub(super) fn read<'a>(
@@ -35,17 +35,43 @@ pub(super) fn read<'a>(
     });
     let mut lines = lines.collect::<Result<Vec<_>, ReadError>>()?;
     let summary = audit.finish(&mut lines);
+    let is_text_store = kind == ModelKind::KeyValue && is_text_store(&lines);
+    if !is_text_store {
+        read_results::reject_placeholders(&lines)?;
+    }
+    if kind == ModelKind::KeyValue && !is_text_store {
+        update_results::remove_acknowledgments(&mut lines)?;
+    }
+
     let operations = Operations::new(&lines);
+    let history = if is_text_store {
+        AnyHistory::Text(TextStore::default(), operations.history(Line::text_store)?)
+    } else {
+        operations.interpret(kind)?
+    };
     Ok(ParsedHistory {
         format: Format::Quorate,
         operations: lines.len(),
         skipped_lines: 0,
-        history: operations.interpret(kind)?,
+        history,
+        misrecorded_read: read_results::find_misrecorded(&lines, kind, is_text_store),
         processes: clients.into_list(),
         summary,
         timestamps: operations.timestamps.iter().map(ToString::to_string).collect(),
         lines: operations.source_lines(),
     })
+}
+
+/// True if a key-value history needs the string store, which has `append`, and in which a missing
+/// key equals `""`. The other store reads `put` as `set`.
+fn is_text_store(lines: &[Line<'_>]) -> bool {
+    let is_text = |field: &Option<Value<'_>>| field.as_ref().and_then(Value::text).is_some();
+    let is_text_put = |line: &Line<'_>| line.call() == "put" && is_text(&line.value);
+    if lines.iter().any(|line| line.call() == "append") {
+        return true;
+    }
+    lines.iter().all(|line| line.call() == "get" || is_text_put(line))
+        && lines.iter().any(|line| is_text_put(line) || is_text(&line.answer))
 }
 
 /// The object names, and a history that refers to objects by index.
@@ -84,10 +110,6 @@ impl<'b, 'a> Operations<'b, 'a> {
     }
 
     fn interpret(&self, kind: ModelKind) -> Result<AnyHistory, ReadError> {
-        if kind == ModelKind::KeyValue && self.has_string_values() {
-            return Ok(AnyHistory::Text(TextStore::default(), self.history(Line::text_store)?));
-        }
-        self.reject_placeholders()?;
         let mut symbols = Symbols::default();
         Ok(match kind {
             ModelKind::Register | ModelKind::CasRegister => {
@@ -133,44 +155,13 @@ impl<'b, 'a> Operations<'b, 'a> {
         // ignore the observed values for all of them.
         let silent_mismatch = self.lines.iter().any(|it| it.is_mismatch() && it.answer.is_none());
         let (names, history) = self.keyed_history(|line| {
+            let operation = line.store(silent_mismatch, Key::X, &mut symbols)?;
             line.key()?;
-            line.reject_acknowledgment()?;
-            line.store(silent_mismatch, Key::X, &mut symbols)
+            Ok(operation)
         })?;
         self.reject_mixed_arithmetic(&symbols)?;
         let model = Store { silent_mismatch, nil: symbols.get("nil") };
         Ok(AnyHistory::Store(Keyed::with_symbols(model, names, symbols), history))
-    }
-
-    fn has_string_values(&self) -> bool {
-        let uses = |calls: &[&str]| self.lines.iter().any(|line| calls.contains(&line.call()));
-        let reads_text = |line: &Line<'_>| line.answer.as_ref().and_then(Value::text).is_some();
-        uses(&["put", "append"])
-            || (self.lines.iter().any(reads_text) && !uses(&["set", "add", "cas", "delete"]))
-    }
-
-    /// Rejects placeholder results such as `N/A`, which could mean either `null` or an unknown
-    /// result. Such a string is accepted only if some operation actually wrote it.
-    fn reject_placeholders(&self) -> Result<(), ReadError> {
-        let placeholder = |field: &Option<Value<'_>>| {
-            let name = field.as_ref().filter(|it| !it.is_nil())?.name()?;
-            PLACEHOLDERS.into_iter().find(|it| it.eq_ignore_ascii_case(name))
-        };
-        let is_write = |line: &&Line<'_>| ["write", "set", "cas", "enqueue"].contains(&line.call());
-        let (writes, others): (Vec<_>, Vec<_>) = self.lines.iter().partition(is_write);
-        let written: BTreeSet<_> = writes.iter().filter_map(|it| placeholder(&it.value)).collect();
-        let is_ambiguous =
-            |line: &&Line<'_>| placeholder(&line.answer).is_some_and(|it| !written.contains(it));
-        match others.into_iter().find(is_ambiguous) {
-            Some(line) => Err(line.error(
-                text!(
-                    "ambiguous \"answer\"\nuse null for no value, or omit the field if the result \
-                     is unknown"
-                ),
-                line.answer.as_ref(),
-            )),
-            None => Ok(()),
-        }
     }
 
     /// Rejects a history that has both `add` and non-integer values. Such values are stored as
@@ -222,7 +213,10 @@ type InterpretResult<I, O> = Result<(I, Option<O>), ReadError>;
 
 impl Line<'_> {
     fn unknown_call<T>(&self, problem: Text) -> Result<T, ReadError> {
-        Err(ReadError::new(self.number, problem, self.call()))
+        Err(ReadError {
+            is_unknown_call: true,
+            ..ReadError::new(self.number, problem, self.call())
+        })
     }
 
     /// Returns the `key` field, which is required.
@@ -278,24 +272,6 @@ impl Line<'_> {
         }
     }
 
-    /// Rejects an acknowledgment such as `"OK"` as the result of an update. The model expects an
-    /// update to return the new value, so the acknowledgment would be reported as a violation.
-    fn reject_acknowledgment(&self) -> Result<(), ReadError> {
-        let is_update = self.call() != "get" && !self.is_mismatch();
-        let answer = self.answer.as_ref().filter(|it| !it.is_nil());
-        let answer = answer.filter(|it| !matches!(it, Value::Number(_) | Value::Decimal(_)));
-        if is_update && answer.is_some_and(|it| !it.is_same_as(self.value.as_ref())) {
-            return Err(self.error(
-                text!(
-                    "invalid \"answer\" for an update\nspecify the value after the update, or omit \
-                     the field"
-                ),
-                self.answer.as_ref(),
-            ));
-        }
-        Ok(())
-    }
-
     fn register(
         &self,
         kind: ModelKind,
@@ -332,7 +308,7 @@ impl Line<'_> {
         let operation = match self.call() {
             "get" => Operation::Get { key },
             "delete" => Operation::Delete { key },
-            "set" => Operation::Set { key, value: self.value(symbols)? },
+            "set" | "put" => Operation::Set { key, value: self.value(symbols)? },
             "add" => Operation::Add { key, value: self.value(symbols)? },
             "cas" => {
                 let expected = self.expected(symbols)?;
@@ -340,7 +316,7 @@ impl Line<'_> {
             }
             _ => {
                 return self.unknown_call(text!(
-                    "unknown call\na numeric key-value store supports get, set, add, cas and delete"
+                    "unknown call\nthis model supports get, put (or set), delete, cas and add"
                 ));
             }
         };
@@ -402,7 +378,8 @@ impl Line<'_> {
             "put" => Ok((TextInput::Put(self.key()?, value()?), Some(TextOutput::Done))),
             "append" => Ok((TextInput::Append(self.key()?, value()?), Some(TextOutput::Done))),
             _ => self.unknown_call(text!(
-                "unknown call\na string key-value store supports get, put and append"
+                "unknown call\na history with append supports only get, put and append; record set \
+                 as put, and delete as a put of \"\""
             )),
         }
     }

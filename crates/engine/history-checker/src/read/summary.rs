@@ -63,10 +63,12 @@ impl Summary {
     pub fn doubt(&self, verdict: Verdict) -> Option<Doubt> {
         let mut missing = self.ignored_fields.iter().filter_map(|field| field.suspected_data);
         match verdict {
-            Verdict::No => missing
-                .any(|it| matches!(it, MissingData::Outcome | MissingData::Value))
-                .then_some(Doubt::IgnoredField),
-            Verdict::Yes if missing.next().is_some() => Some(Doubt::IgnoredField),
+            Verdict::No => {
+                missing.any(MissingData::may_cause_violation).then_some(Doubt::IgnoredField)
+            }
+            Verdict::Yes if missing.any(MissingData::may_hide_violation) => {
+                Some(Doubt::IgnoredField)
+            }
             Verdict::Yes if self.ok == self.missing_results => Some(Doubt::NothingChecked),
             Verdict::Yes if self.has_unchecked_results() && !self.allows_missing_results => {
                 Some(Doubt::UncheckedResults)
@@ -105,6 +107,19 @@ pub enum MissingData {
     CompletionTime,
     /// The result.
     Answer,
+    /// That the operation timed out, although it is recorded with a result or as refused.
+    Timeout,
+}
+
+impl MissingData {
+    const fn may_cause_violation(self) -> bool {
+        matches!(self, Self::Outcome | Self::Value | Self::Timeout)
+    }
+
+    /// A timeout only removes constraints, so a history that passes without it also passes with it.
+    const fn may_hide_violation(self) -> bool {
+        !matches!(self, Self::Timeout)
+    }
 }
 
 /// Collects evidence about the meaning of ignored fields.

@@ -75,7 +75,7 @@ impl<'a> Value<'a> {
     }
 
     /// Formats the value so that equal values have the same text. Maps and sets are unordered.
-    fn canonical(&self) -> String {
+    pub(super) fn canonical(&self) -> String {
         let sorted = |items: BTreeSet<String>| Vec::from_iter(items).join(" ");
         match self {
             Self::List(values) => {
@@ -117,6 +117,10 @@ impl<'a> Value<'a> {
 
     pub(super) fn list(&self) -> Option<&[Value<'a>]> {
         if let Self::List(values) | Self::Set(values) = self { Some(values) } else { None }
+    }
+
+    pub(super) const fn is_collection(&self) -> bool {
+        matches!(self, Self::List(_) | Self::Set(_) | Self::Map(_))
     }
 
     /// Returns the elements of a list that has exactly two.

@@ -35,26 +35,6 @@ impl ParsedHistory {
             ),
             (
                 phrase!(
-                    "{count} completed operation has no result; write null or nil if a read found \
-                     no value"
-                        | "{count} completed operations have no result; write null or nil if a \
-                           read found no value",
-                    count
-                ),
-                summary.missing_results,
-            ),
-            (
-                phrase!(
-                    "ignored the result of {count} operation that has \"answer\" or \"outcome\" \
-                     but no \"returned\""
-                        | "ignored the results of {count} operations that have \"answer\" or \
-                           \"outcome\" but no \"returned\"",
-                    count
-                ),
-                summary.missing_times,
-            ),
-            (
-                phrase!(
                     "ignored the value that {count} failed cas operation observed, because another \
                      failed cas records none"
                         | "ignored the values that {count} failed cas operations observed, because \
@@ -75,7 +55,40 @@ impl ParsedHistory {
         for (phrase, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
             warnings.push(phrase.with([count.into()]).render(language));
         }
+        warnings.extend(self.incomplete_operation_warnings(language));
         warnings.extend(self.content_warnings(language));
+        warnings
+    }
+
+    /// Warns about operations that lack a result or a completion time. They are often timeouts.
+    fn incomplete_operation_warnings(&self, language: Language) -> Vec<String> {
+        let counts = [
+            (
+                phrase!(
+                    "{count} completed operation has no result; write null or nil if a read found \
+                     no value"
+                        | "{count} completed operations have no result; write null or nil if a \
+                           read found no value",
+                    count
+                ),
+                self.summary.missing_results,
+            ),
+            (
+                phrase!(
+                    "ignored the result of {count} operation that has \"answer\" or \"outcome\" \
+                     but no \"returned\""
+                        | "ignored the results of {count} operations that have \"answer\" or \
+                           \"outcome\" but no \"returned\"",
+                    count
+                ),
+                self.summary.missing_times,
+            ),
+        ];
+        let mut warnings = Vec::new();
+        for (phrase, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
+            let warning = phrase.with([count.into()]).render(language);
+            warnings.push(warning + timeout_advice(self.format, language));
+        }
         warnings
     }
 
@@ -130,14 +143,8 @@ fn ignored_field_warning(field: &IgnoredField, format: Format, language: Languag
             MissingData::Answer => (phrase!("result" as history_checker), "answer"),
             MissingData::Value => (phrase!("result" as history_checker), ":value"),
             MissingData::CompletionTime => (phrase!("completion time"), "returned"),
-            MissingData::Outcome => {
-                let name = if format == Format::Quorate { "outcome" } else { ":type" };
-                return text!(
-                    ", which may mean that the operation failed; record failures in \"{field}\" \
-                     and remove this field from updates",
-                    field = name
-                )
-                .render(language);
+            MissingData::Outcome | MissingData::Timeout => {
+                return failure_advice(format, language).to_owned();
             }
         };
         text!(
@@ -149,4 +156,31 @@ fn ignored_field_warning(field: &IgnoredField, format: Format, language: Languag
     });
     let ignored = text!("line {line}: ignored the field", line = field.line).render(language);
     format!("{ignored} \"{}\"{}", printable(&field.name, 40), advice.unwrap_or_default())
+}
+
+/// Says how to record a timeout, as the last clause of a warning.
+fn timeout_advice(format: Format, language: Language) -> &'static str {
+    if format == Format::Quorate {
+        tr!(language, "; after a timeout or an error, set \"outcome\" to \"unknown\"")
+    } else {
+        tr!(language, "; record a timeout as :info")
+    }
+}
+
+/// Says how to record the failure that an ignored field may report.
+fn failure_advice(format: Format, language: Language) -> &'static str {
+    if format == Format::Quorate {
+        tr!(
+            language,
+            ", which may mean that the operation failed; set \"outcome\" to \"unknown\" after a \
+             timeout or an error, or to \"mismatch\" if a cas did not swap; otherwise, remove this \
+             field"
+        )
+    } else {
+        tr!(
+            language,
+            ", which may mean that the operation failed; record a timeout as :info, and an \
+             operation without effect as :fail; otherwise, remove this field"
+        )
+    }
 }

@@ -198,7 +198,7 @@ fn a_failed_write_that_was_read_is_named() {
                  a,enqueue,1,,0,1,\nb,enqueue,2,,2,3,refused\nc,dequeue,,2,4,5,";
     let (history, failure) = failure(table, ModelKind::Queue).expect(table);
     let note = failure.failed_write_note(&history, English).expect(table);
-    assert!(note.starts_with("enqueue 2 (line 3)") && note.contains("\"returned\""), "{note}");
+    assert!(note.starts_with("enqueue 2 (line 3)") && note.contains("\"unknown\""), "{note}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Checker tests. They share one binary so that the generic search is compiled only once.
 
+mod client_logs;
 mod common;
 mod diagnosis;
 mod edn;

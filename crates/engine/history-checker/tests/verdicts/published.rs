@@ -273,7 +273,7 @@ fn invalid_native_history_reports_location() {
     let negative_time = r#"{"client":"X","call":"dequeue","invoked":-1}"#;
     let backwards = r#"{"client":"X","call":"dequeue","invoked":9,"returned":8}"#;
     let no_key = r#"{"client":"X","call":"get","invoked":9}"#;
-    let mixed = r#"{"client":"X","call":"put","key":"k","value":"a","invoked":9}
+    let mixed = r#"{"client":"X","call":"append","key":"k","value":"a","invoked":9}
         {"client":"X","call":"add","key":"k","value":1,"invoked":9}"#;
     let cases = [
         (Set, "[7]", "not an operation: 7"),
@@ -283,7 +283,7 @@ fn invalid_native_history_reports_location() {
         (Queue, backwards, "\"returned\" is earlier than \"invoked\": 8"),
         (KeyValue, no_key, "missing or invalid key; use a name"),
         (Decision, no_key, "use 1 to 8 characters"),
-        (KeyValue, mixed, "line 2: unknown call: add; a string key-value store"),
+        (KeyValue, mixed, "line 2: unknown call: add; a history with append"),
     ];
     assert_errors(Format::Quorate, &cases);
 }

@@ -145,11 +145,6 @@ fn strings_that_would_cause_a_false_positive_are_rejected() {
             parse_error(&text, ModelKind::KeyValue).starts_with("line 3: add is not supported")
         );
     }
-    let acknowledged = format!("{header}\na,set,k,1,1,2,OK");
-    assert!(
-        parse_error(&acknowledged, ModelKind::KeyValue)
-            .contains("specify the value after the update")
-    );
 }
 
 #[test]

@@ -88,9 +88,7 @@ fn HistoryForm(props: &HistoryFormProps) -> Html {
         (ByIdentity(Rc::clone(&parsed)), (*initial_value).clone(), *allows_missing, *ignores_nil),
         |(parsed, initial_value, allows_missing, ignores_nil)| {
             let mut history = parsed.0.1.clone()?;
-            if !initial_value.trim().is_empty() {
-                history.history.set_initial_state(initial_value.trim())?;
-            }
+            history.start_from(Some(initial_value.trim()).filter(|text| !text.is_empty()))?;
             if *ignores_nil {
                 history.ignore_nil_reads()?;
             }
