@@ -23,7 +23,7 @@ mod native {
     use std::time::Duration;
 
     use cpu_time::ProcessTime;
-    use quorate_bench::histories::concurrent_history;
+    use quorate_bench::histories::{concurrent_history, recording_with_faults, with_stale_read};
     use quorate_bench::membership::{FocaCluster, quorate_cluster};
     use quorate_bench::{
         in_memory_commits, long_timeline, raft_baseline, raftscope_workload, replicated_log,
@@ -65,6 +65,7 @@ mod native {
             Some("explore") => bench_model_checking(),
             Some("threads") => threads(),
             Some("check") => bench_linearizability(),
+            Some("timeouts") => bench_timeouts(),
             Some("workload") => workload(),
             Some("script") => bench_custom_protocol(),
             Some("commits") => commits(),
@@ -86,6 +87,7 @@ mod native {
                 bench_model_checking();
                 threads();
                 bench_linearizability();
+                bench_timeouts();
                 seeks();
                 bench_grading();
             }
@@ -314,6 +316,30 @@ mod native {
                 assert_ne!(verdict, Some(false));
                 let end = if verdict.is_some() { "" } else { ", timed out" };
                 println!("  {:>29} {:>7.1} ms{end}", "porcupine-rs 0.3", start.seconds() * 1e3);
+            }
+        }
+    }
+
+    fn bench_timeouts() {
+        println!("linearizability of a recording with timeouts, within the default limits");
+        for minutes in [1, 10] {
+            let valid = recording_with_faults(60 * minutes);
+            let stale = with_stale_read(&valid);
+            for (name, history, verdict) in
+                [("valid", valid, Verdict::Yes), ("stale", stale, Verdict::No)]
+            {
+                let (mut best, mut steps) = (f64::MAX, 0);
+                for _ in 0..ROUNDS {
+                    let start = Stopwatch::start();
+                    let report = check(Store::default(), &history, Bounds::default());
+                    (best, steps) = (best.min(start.seconds() * 1e3), report.steps);
+                    assert_eq!(report.verdict, verdict);
+                }
+                let operations = history.len();
+                println!(
+                    "  {minutes:>2} min, {name}, {operations:>6} operations {best:>7.1} ms, \
+                     {steps} steps"
+                );
             }
         }
     }
