@@ -72,6 +72,7 @@ mod guided_labs;
 mod help;
 mod history_file;
 mod home;
+mod host_page;
 mod hosts;
 mod initial_state;
 mod inspector;

@@ -357,6 +357,11 @@ impl Page {
         self.block_on(self.client().enter_frame(index));
     }
 
+    /// Returns from an iframe to its host page.
+    pub(crate) fn leave_frame(&self) {
+        self.block_on(self.client().enter_parent_frame());
+    }
+
     // ---- Element lookup
 
     /// Waits for an element with this role and exact accessible name, such as `("button", "Play")`

@@ -28,6 +28,7 @@
     tags.find((tag) => subtags(tag).join() === subtags(wanted).join()) ??
     tags.find((tag) => subtags(tag)[0] === subtags(wanted)[0]);
   const languages = navigator.languages.map((tag) => ["lang", tag]).reverse();
+  const isFramed = parent !== window;
   for (const [name, value] of [...languages, ...readOptions(stored), ...urlOptions()]) {
     if (name === "lang") root.lang = findLanguage(value) ?? root.lang;
     if (name === "theme") root.dataset.theme = value;
@@ -376,7 +377,10 @@
     if (!target) return;
     const answer = target.closest("details");
     if (answer) answer.open = true;
-    (answer ?? target).scrollIntoView();
+    if (!isFramed) return (answer ?? target).scrollIntoView();
+    // `scrollIntoView` would also scroll the host page.
+    const box = still.shadowRoot.firstChild;
+    box.scrollBy(0, (answer ?? target).getBoundingClientRect().top - box.getBoundingClientRect().top);
   };
 
   const textNodes = (element) => {
@@ -457,7 +461,8 @@
     if (!(await showStill(still, signal, text.page, (response) => readText(response, text)))) return;
     const box = still.shadowRoot.firstChild;
     scrollToSection(still, text.section);
-    if (document.activeElement === document.body) box.focus({ preventScroll: true });
+    const isHostFocused = isFramed && !document.hasFocus();
+    if (!isHostFocused && document.activeElement === document.body) box.focus({ preventScroll: true });
     const position = () => `${Math.round(box.scrollTop)} ${box.querySelectorAll("[open]").length}`;
     const opening = position();
     hasMoved = () => position() !== opening;

@@ -1,6 +1,7 @@
 //! The root component: the header and the page for the current route.
 
 pub(crate) mod header;
+mod host_focus;
 pub(crate) mod unsaved_warning;
 
 use quorate_core::tr;
@@ -19,6 +20,7 @@ use crate::platform::priority::Priority;
 use crate::state::{AppAction, AppContext, Route};
 use crate::widgets::{loading, loading_notice};
 use header::{Header, use_help_shortcut};
+use host_focus::use_host_focus;
 
 const MORE_CONTRAST: &str = "(prefers-contrast: more), (forced-colors: active)";
 
@@ -28,6 +30,7 @@ pub(crate) fn App() -> Html {
     let app = use_reducer_eq(initial_state);
     use_url_routing(app.dispatcher());
     use_help_shortcut(&app);
+    use_host_focus(&app);
     use_effect_with((), |()| {
         let listeners = browser::track_pointer_focus();
         move || drop(listeners)

@@ -33,7 +33,7 @@ pub(crate) fn ChoicePrompt() -> Html {
     use_effect_with((group.clone(), open.clone()), move |(group, _)| {
         let is_busy = browser::has_element(":is(input, textarea, select, [role=slider]):focus");
         if let Some(group) = group.cast::<HtmlElement>().filter(|_| takes_focus && !is_busy) {
-            let _ = group.focus();
+            browser::focus_element(&group);
         }
     });
     let Some((node, prompt)) = open else { return Html::default() };

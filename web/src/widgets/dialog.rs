@@ -9,6 +9,7 @@ use yew::{
 
 use super::opener::{Opener, focused_element};
 use super::{Icon, icon};
+use crate::platform::browser;
 use crate::state::use_app;
 
 #[derive(Properties, PartialEq)]
@@ -36,8 +37,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
             let opener = Opener::current();
             let dialog = dialog.cast::<HtmlDialogElement>();
             if let Some(dialog) = &dialog {
-                // This fails only if the dialog is not in the document.
-                let _ = dialog.show_modal();
+                browser::show_modal(dialog);
             }
             move || {
                 dialog.iter().filter(|_| *is_dismissed.borrow()).for_each(HtmlDialogElement::close);
@@ -49,7 +49,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let close_button = use_node_ref();
     use_effect_with((props.title, close_button.clone()), |(_, button)| {
         if let (None, Some(button)) = (focused_element(), button.cast::<HtmlElement>()) {
-            let _ = button.focus();
+            browser::focus_element(&button);
         }
     });
     let dismiss = props.onclose.reform(move |()| *is_dismissed.borrow_mut() = true);

@@ -10,6 +10,7 @@ use yew::{
     component, html, use_effect, use_effect_with, use_node_ref, use_state_eq,
 };
 
+use crate::platform::browser::{ScrollAlignment, scroll_into_view};
 use crate::state::use_app;
 
 #[derive(Properties, PartialEq)]
@@ -163,7 +164,7 @@ pub(crate) fn ValidatedField(props: &ValidatedFieldProps) -> Html {
 fn scroll_error_into_view(field: &Element) {
     let Ok(Some(panel)) = field.closest(".side-body") else { return };
     if field.get_bounding_client_rect().bottom() > panel.get_bounding_client_rect().bottom() {
-        field.scroll_into_view_with_bool(false);
+        scroll_into_view(field, ScrollAlignment::Bottom);
     }
 }
 

@@ -6,10 +6,9 @@ use std::cell::RefCell;
 
 use gloo::timers::callback::Timeout;
 use gloo::utils::document;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
-use crate::platform::browser::{has_element, select_all};
+use crate::platform::browser::{focus_element, has_element, select_all};
 
 thread_local! {
     /// The elements of the latest opener, until no dialog is open.
@@ -46,7 +45,7 @@ impl Opener {
                         return;
                     }
                     // This has no effect on a container, or on a hidden or removed control.
-                    let _ = candidate.unchecked_into::<HtmlElement>().focus();
+                    focus_element(&candidate);
                 }
             }
         };

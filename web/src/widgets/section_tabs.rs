@@ -4,8 +4,6 @@ use std::cell::Cell;
 
 use gloo::utils::document;
 use quorate_catalog::locate;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect};
 
 use crate::platform::browser;
@@ -31,7 +29,7 @@ pub(crate) fn focus_page_on_click(href: &'static str) -> Callback<MouseEvent> {
 fn focus_heading() {
     if let Ok(Some(heading)) = document().query_selector("main h2") {
         let _ = heading.set_attribute("tabindex", "-1");
-        let _ = heading.unchecked_into::<HtmlElement>().focus();
+        browser::focus_element(&heading);
     }
 }
 

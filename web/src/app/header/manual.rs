@@ -9,6 +9,7 @@ use yew::{
 };
 
 use crate::platform::browser::manual_images_url;
+use crate::platform::browser::{ScrollAlignment, scroll_into_view};
 use crate::platform::needs::{Needs, use_needs};
 use crate::state::use_app;
 use crate::widgets::loading_text;
@@ -77,6 +78,6 @@ fn scroll_to(fragment: &str) {
     if let Ok(id) = js_sys::decode_uri_component(&fragment.replace('#', ID_PREFIX))
         && let Some(heading) = document().get_element_by_id(&String::from(id))
     {
-        heading.scroll_into_view();
+        scroll_into_view(&heading, ScrollAlignment::Top);
     }
 }

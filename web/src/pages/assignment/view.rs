@@ -59,7 +59,13 @@ pub(super) fn Status(props: &StatusProps) -> Html {
     use_effect_with(props.text.clone(), {
         let node = node.clone();
         // A dialog that opens or closes in the same render moves the focus too, so wait for it.
-        move |_| spawn_local(async move { _ = node.cast::<HtmlElement>().map(|line| line.focus()) })
+        move |_| {
+            spawn_local(async move {
+                if let Some(line) = node.cast::<HtmlElement>() {
+                    browser::focus_element(&line);
+                }
+            });
+        }
     });
     html! {
         <p ref={node} class="report-status" role="status" tabindex="-1">{ props.text.clone() }</p>

@@ -26,7 +26,7 @@ use crate::jobs::{
     use_job,
 };
 use crate::navigation::replace;
-use crate::platform::browser;
+use crate::platform::browser::{self, ScrollAlignment, scroll_into_view};
 use crate::session::SessionHandle;
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::counterexample::{Counterexample, Trace};
@@ -286,7 +286,7 @@ fn reveal(selector: &str) {
     if browser::media_query(STACKED_LAYOUT_QUERY).is_some_and(|query| query.matches())
         && let Ok(Some(element)) = document().query_selector(selector)
     {
-        element.scroll_into_view();
+        scroll_into_view(&element, ScrollAlignment::Top);
     }
 }
 

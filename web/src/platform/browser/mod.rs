@@ -4,6 +4,7 @@
 //! queries. In that case these functions do nothing or return `None`, and the app keeps working.
 
 mod file;
+mod focus;
 mod fullscreen;
 mod history;
 mod home_markup;
@@ -11,6 +12,7 @@ pub(crate) mod image;
 mod memory;
 mod pointer_focus;
 mod print;
+mod scroll;
 pub(crate) mod speech;
 pub(crate) mod svg;
 mod use_animation_frames;
@@ -27,12 +29,13 @@ use gloo::utils::{document, window};
 use quorate_core::Language;
 use quorate_scenario::{clean_url, unescape};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MediaQueryList, SvgElement, Window};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MediaQueryList, Window};
 
 pub(crate) use file::{
     IMPORT_BYTES_MAX, decode_text, read_bytes, read_file, read_prefix, read_text, save_blob,
     save_bytes, save_file,
 };
+pub(crate) use focus::{focus, focus_element, show_modal};
 pub(crate) use fullscreen::{enter_fullscreen, exit_fullscreen, use_fullscreen_exit};
 pub(crate) use history::{
     history_run, history_state, mark_routed, push_history_entry, replace_fragment,
@@ -42,6 +45,7 @@ pub(crate) use home_markup::{HomeMarkup, home_markup};
 pub(crate) use memory::{memory_used, reserve_memory};
 pub(crate) use pointer_focus::{has_pointer_focus, track_pointer_focus};
 pub(crate) use print::print;
+pub(crate) use scroll::{ScrollAlignment, scroll_into_view};
 pub(crate) use use_animation_frames::{AnimationFrames, use_animation_frames};
 pub(crate) use use_drag::{Drag, DragStep, use_drag};
 pub(crate) use use_element_size::use_element_size;
@@ -94,6 +98,11 @@ pub(crate) fn remove_from_storage(key: &str) {
 pub(crate) fn storage_keys() -> Vec<String> {
     let Ok(Some(storage)) = window().local_storage() else { return Vec::new() };
     (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
+}
+
+/// True if the page is inside an iframe.
+pub(crate) fn is_framed() -> bool {
+    matches!(window().parent(), Ok(Some(parent)) if parent != window())
 }
 
 /// True if the page is inside an iframe of another origin. If that origin is another site, browsers
@@ -202,14 +211,4 @@ pub(crate) fn click(selector: &str) -> bool {
     let Ok(Some(element)) = document().query_selector(selector) else { return false };
     element.unchecked_into::<HtmlElement>().click();
     true
-}
-
-/// Focuses the element with this ID, if it exists.
-pub(crate) fn focus(id: &str) {
-    let Some(element) = document().get_element_by_id(id) else { return };
-    // If the element is not focusable, the focus does not change.
-    let _ = match element.dyn_into::<HtmlElement>() {
-        Ok(element) => element.focus(),
-        Err(element) => element.dyn_into::<SvgElement>().map_or(Ok(()), |it| it.focus()),
-    };
 }

@@ -24,7 +24,7 @@ pub(super) fn SkipButton(props: &SkipButtonProps) -> Html {
             if browser::has_element("#skip-to-outcome:focus")
                 && let Some(element) = sentences.cast::<HtmlElement>()
             {
-                element.focus().ok();
+                browser::focus_element(&element);
             }
         }
     });

@@ -17,7 +17,7 @@ use yew::{
 
 use super::{assignment_key, button, submission, update_submission};
 use crate::navigation::{assignment_item, shared_fragment, use_codec_for};
-use crate::platform::browser;
+use crate::platform::browser::{self, ScrollAlignment, scroll_into_view};
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{Achievement, notify_achievement, save_achievement};
@@ -161,7 +161,7 @@ pub(super) fn QuizResult(attempt: &Attempt) -> Html {
     let (answer_results, result) = (use_answer_results(&sim, attempt), use_node_ref());
     use_effect_with((result.clone(), answer_results.contains(&None)), |(result, is_incomplete)| {
         if let Some(result) = result.cast::<Element>().filter(|_| !is_incomplete) {
-            result.scroll_into_view_with_bool(false);
+            scroll_into_view(&result, ScrollAlignment::Bottom);
         }
     });
     let submit = html! {

@@ -3,12 +3,11 @@
 use gloo::utils::document;
 use quorate_lesson::{LessonPrompt, Task};
 use quorate_player::{Player, ShownStep};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::Element;
 use yew::{NodeRef, hook, use_effect_with, use_mut_ref};
 
 use super::lesson_title;
-use crate::platform::browser::{focus, has_element};
+use crate::platform::browser::{focus, focus_element, has_element};
 use crate::simulator::cluster_view::view_element_id;
 use crate::simulator::context::SimulatorContext;
 use crate::state::Side;
@@ -31,9 +30,7 @@ pub(super) fn use_lesson_focus(
         // The focused heading or choice has just been removed.
         let has_left_question = was_question.replace(is_question);
         let takes_focus = if is_embedded {
-            // An embed never takes the focus from the page around it.
-            document().has_focus().unwrap_or(false)
-                && (has_left_question || has_element(".story-continue:focus"))
+            has_left_question || has_element(".story-continue:focus")
         } else {
             position.is_some() || is_opening || has_left_question
         };
@@ -42,7 +39,7 @@ pub(super) fn use_lesson_focus(
         }
         let target = if is_question { question_start() } else { continue_button.cast() };
         if let Some(target) = target {
-            let _ = target.focus();
+            focus_element(&target);
         }
     });
 }
@@ -69,7 +66,7 @@ fn asks_question(shown: &ShownStep) -> bool {
 }
 
 /// A teacher's step may have no heading.
-fn question_start() -> Option<HtmlElement> {
+fn question_start() -> Option<Element> {
     let find = |selector| document().query_selector(selector).ok().flatten();
-    find("h2#story-title").or_else(|| find(".story-strip")).map(JsCast::unchecked_into)
+    find("h2#story-title").or_else(|| find(".story-strip"))
 }

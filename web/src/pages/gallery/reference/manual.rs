@@ -7,6 +7,7 @@ use yew::{Html, html};
 use super::markup;
 use crate::pages::gallery::HEADING_ID;
 use crate::platform::browser::manual_images_url;
+use crate::platform::browser::{ScrollAlignment, scroll_into_view};
 use crate::state::{GalleryPage, Route};
 
 const ID_PREFIX: &str = "manual-page-";
@@ -33,6 +34,6 @@ pub(super) fn manual_page(name: &str, language: Language) -> Option<Html> {
 pub(super) fn scroll_to_section(route: &Route) {
     let id = GalleryPage::parameter(route, "section").map(|id| format!("{ID_PREFIX}{id}"));
     if let Some(heading) = id.and_then(|id| gloo::utils::document().get_element_by_id(&id)) {
-        heading.scroll_into_view();
+        scroll_into_view(&heading, ScrollAlignment::Top);
     }
 }

@@ -12,7 +12,7 @@ use super::normal_case::NormalCase;
 use crate::pages::gallery::learn::{Progress, completed_lessons, new_run_button};
 use crate::pages::gallery::rules::bug_list;
 use crate::pages::gallery::{HEADING_ID, breadcrumb};
-use crate::platform::browser;
+use crate::platform::browser::{self, ScrollAlignment, scroll_into_view};
 use crate::state::{AppContext, GalleryPage};
 
 /// The ID of the correctness section. The pseudocode is inserted before this section, which refers
@@ -68,7 +68,7 @@ pub(super) fn scroll_to(section: &str) {
         heading = answer.first_element_child().unwrap_or(heading);
     }
     browser::focus(&heading.id());
-    heading.scroll_into_view();
+    scroll_into_view(&heading, ScrollAlignment::Top);
 }
 
 pub(super) fn heading_id(section: &str) -> String {

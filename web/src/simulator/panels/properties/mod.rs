@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 
 use super::verify::find_bug_button;
+use crate::platform::browser::{ScrollAlignment, scroll_into_view};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::{Icon, code_spans, icon, verdict_warnings};
 use bugs::{bugs, jump_to_bugs};
@@ -50,7 +51,7 @@ pub(crate) fn PropertiesPanel() -> Html {
     let body = use_node_ref();
     use_effect_with((body.clone(), violated_count > 0), |(body, is_violated)| {
         if let Some(body) = body.cast::<Element>().filter(|_| *is_violated) {
-            body.scroll_into_view();
+            scroll_into_view(&body, ScrollAlignment::Top);
         }
     });
     html! {

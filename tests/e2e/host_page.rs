@@ -1,0 +1,199 @@
+//! An embed is a guest: its host page keeps its keys and its scroll position, and sets its theme.
+//! It also prints with that page.
+
+use serde_json::json;
+
+use crate::page::{Key, Page, PageBuilder};
+
+/// The host page is on 127.0.0.1, so `localhost` is another origin on the same server.
+const OTHER_ORIGIN: &str = "//localhost:PORT/any/path/quorate/";
+const SAME_ORIGIN: &str = "/any/path/quorate/";
+
+const QUIZ_LESSON: &str = "#/lab?preset=raft/partition&stop=3";
+const RUN: &str = "#/lab?s=1.raft.n3.c1.x1.w0~100.fire.B.election~200.X.B.S5~400.end";
+/// Puts what follows off screen.
+const LONG_TEXT: &str = "<p style='height: 3000px'>";
+
+/// A course page, which writes `body` once it knows the server's port. It records its keys.
+fn host(body: &str) -> PageBuilder {
+    let body = json!(body).to_string().replace("</", "<\\/");
+    let html = format!(
+        "<!doctype html><html lang=en><title>Course</title><link rel=icon href=data:,><body><script>
+             window.keys = [];
+             addEventListener('keydown', ({{ key }}) => keys.push(key));
+             document.write({body}.replaceAll('PORT', location.port));
+         </script>"
+    );
+    PageBuilder::new("/course.html").with_page("/course.html", &html)
+}
+
+fn iframe(site: &str, target: &str) -> String {
+    format!("<iframe title=Quorate width=900 height=640 src='{site}{target}'></iframe>")
+}
+
+fn custom_element(target: &str) -> String {
+    format!(
+        "<script defer src='{OTHER_ORIGIN}embed.js'></script>
+         <quorate-playground id=embed height=640 src='{target}'></quorate-playground>"
+    )
+}
+
+/// Runs `steps` in an iframe of the host page.
+fn in_frame<T>(page: &Page, index: u16, steps: impl FnOnce() -> T) -> T {
+    page.wait_until("the iframe", &format!("return frames.length > {index}"));
+    page.enter_frame(index);
+    let result = steps();
+    page.leave_frame();
+    result
+}
+
+/// Waits for the app's timers. The scripts of `settle` may be missing from another origin, and an
+/// iframe that is off screen has no animation frames.
+fn let_timers_run(page: &Page) {
+    page.evaluate("return new Promise((resolve) => setTimeout(resolve, 300))");
+}
+
+/// True if the host page gets the next key.
+fn host_has_keys(page: &Page) -> bool {
+    in_frame(page, 0, || let_timers_run(page));
+    page.evaluate("keys.length = 0");
+    page.key(Key::F8);
+    page.evaluate("return keys.length") == 1
+}
+
+fn click_in_frame(page: &Page, css: &str) {
+    in_frame(page, 0, || {
+        page.state();
+        page.select(css).click();
+    });
+}
+
+// ---- Keys
+
+/// Presses Page Down, as a slide deck with `embed.js` handles it, until the lesson asks a question.
+fn open_deck_at_question() -> Page {
+    let remote = "<script>addEventListener('keydown', async ({ key }) => {
+        if (key === 'PageDown' && !(await embed.next())) document.title = 'Next slide';
+    })</script>";
+    let slide = custom_element(&format!("?ui=slide{QUIZ_LESSON}")) + remote;
+    let page = host(&slide).reduced_motion().open();
+    in_frame(&page, 0, || page.state());
+    let asks = page.wait(|| {
+        page.key(Key::PageDown);
+        let asks = || {
+            let_timers_run(&page);
+            page.evaluate("return !!document.querySelector('.story-answers')") == true
+        };
+        in_frame(&page, 0, asks).then_some(())
+    });
+    assert!(asks.is_some(), "the lesson has no question");
+    page
+}
+
+#[test]
+fn the_remote_leaves_a_slide_after_a_click_on_an_answer() {
+    let page = open_deck_at_question();
+    click_in_frame(&page, ".story-answers button");
+    assert!(host_has_keys(&page));
+    let has_left = page.wait(|| {
+        page.key(Key::PageDown);
+        (page.title() == "Next slide").then_some(())
+    });
+    assert!(has_left.is_some());
+}
+
+#[test]
+fn a_slide_keeps_the_focus_for_a_menu_and_a_field() {
+    let page = host(&custom_element(&format!("?ui=slide{RUN}"))).open();
+    let click_item = |text: &str| {
+        in_frame(&page, 0, || {
+            page.select(".action-menu button");
+            page.evaluate_with(
+                "[...document.querySelectorAll('.action-menu button')]
+                    .find((button) => button.textContent.startsWith(arguments[0])).id = 'wanted'",
+                vec![json!(text)],
+            );
+            page.select("#wanted").click();
+        });
+    };
+    click_in_frame(&page, "#stage [data-node=A] .body");
+    assert!(!host_has_keys(&page), "a menu is open");
+    click_item("Send a request");
+    click_in_frame(&page, ".request label:last-of-type input");
+    assert!(!host_has_keys(&page), "a field has the focus");
+    click_item("Send:");
+    assert!(host_has_keys(&page));
+}
+
+#[test]
+fn a_slide_without_the_custom_element_keeps_the_keys() {
+    let page = host(&iframe(OTHER_ORIGIN, &format!("?ui=slide{QUIZ_LESSON}"))).open();
+    click_in_frame(&page, "#story-title");
+    assert!(!host_has_keys(&page));
+}
+
+#[test]
+fn a_figure_returns_the_focus_only_after_a_pointer_click() {
+    let page = host(&iframe(OTHER_ORIGIN, &format!("?ui=figure&play=0{RUN}"))).open();
+    let replay = "[aria-label=Replay]";
+    click_in_frame(&page, replay);
+    assert!(host_has_keys(&page));
+
+    in_frame(&page, 0, || page.select(replay).press(&Key::Enter));
+    assert!(!host_has_keys(&page), "the keyboard has activated the button");
+
+    // Chromium sends these events for a screen reader's default action.
+    let activate = "const options = { bubbles: true, pointerType: 'mouse', buttons: 1, detail: 1 };
+        for (const type of ['pointerdown', 'click']) {
+            document.activeElement.dispatchEvent(new PointerEvent(type, options));
+        }";
+    in_frame(&page, 0, || page.evaluate(activate));
+    assert!(!host_has_keys(&page), "a screen reader has activated the button");
+}
+
+// ---- Focus and scroll position
+
+#[test]
+fn an_iframe_neither_takes_the_focus_nor_scrolls_its_host() {
+    let cases = [
+        (QUIZ_LESSON, ".story-continue"),
+        ("?embed=1#/lab?preset=raft/partition&stop=3", ".story-continue"),
+        ("#/gallery/protocol/raft/section/normal-operation", "#section-normal-operation"),
+        ("#/gallery/manual/embedding?section=figures", ".manual table"),
+        ("#/gallery/search", "input[type=search]"),
+    ];
+    for site in [OTHER_ORIGIN, SAME_ORIGIN] {
+        let frames: String = cases.iter().map(|(target, _)| iframe(site, target)).collect();
+        let body = format!("<input id=field><script>field.focus()</script>{LONG_TEXT}</p>{frames}");
+        let page = host(&body).open();
+        for (index, (target, content)) in (0..).zip(cases) {
+            let scroll_position = in_frame(&page, index, || {
+                page.select(content);
+                let_timers_run(&page);
+                page.evaluate("return scrollY")
+            });
+            let host_state = page.evaluate("return [document.activeElement.id, scrollY]");
+            assert_eq!(host_state, json!(["field", 0]), "{site}{target}");
+            // The iframe still scrolls its own page to the section.
+            assert_eq!(scroll_position != 0, target.contains("section"), "{site}{target}");
+        }
+        page.take_console(); // Chromium warns about preloads that are used late
+    }
+}
+
+#[test]
+fn a_focused_lesson_moves_the_focus_without_scrolling_back_to_itself() {
+    for ui in ["stage", "full"] {
+        let lesson = format!("?ui={ui}&motion=off#/lab?preset=raft/partition&stop=4");
+        let page = host(&(iframe(OTHER_ORIGIN, &lesson) + LONG_TEXT)).open();
+        click_in_frame(&page, ".story-continue");
+        page.evaluate("scrollTo(0, 2000)");
+        in_frame(&page, 0, || {
+            page.evaluate("return quorate.next()");
+            page.select(".story-answers");
+            page.select("#story-title:focus");
+            let_timers_run(&page);
+        });
+        assert_eq!(page.evaluate("return scrollY"), 2000, "{ui}");
+    }
+}
