@@ -115,5 +115,6 @@ mod tiers;
 mod time;
 mod toolbar;
 mod topics;
+mod touch;
 mod translation;
 mod verification;
