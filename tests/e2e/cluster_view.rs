@@ -83,7 +83,7 @@ fn every_kind_of_embed_fits_a_small_iframe() {
         (ELECTION, [".lab > .lab-stage > #stage", ".is-play"]),
     ] {
         page.evaluate(&format!("location.hash = {fragment:?}"));
-        for width in [688, 358] {
+        for width in [688, 312] {
             page.resize(width, 480);
             wait_until_in_view(&page, &parts);
             page.wait_until(

@@ -135,7 +135,7 @@ fn skipping_through_the_partition_experiment_shows_each_result() {
 #[test]
 fn the_skip_is_clear_of_a_small_embeds_tabs() {
     let run = "?embed=1#/lab?s=1.raft.n5.c2.x7.w0~10.fire.A.election~300.end&play=0";
-    let page = PageBuilder::new(run).size(358, 480).open();
+    let page = PageBuilder::new(run).size(312, 480).open();
     page.find("button", "Crash leader").click();
     page.find("button", "Play").click();
     let (left, _, width, _) = page.find("button", "Skip to outcome").rectangle();

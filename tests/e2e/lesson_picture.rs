@@ -34,7 +34,7 @@ fn phrases_and_elements_share_their_numbers() {
         page.select(".story-cluster:not([hidden]) [data-mark='1']");
         page.audit_in_full_tier();
     }
-    let page = PageBuilder::new(&format!("?embed=1{url}")).size(358, 480).open();
+    let page = PageBuilder::new(&format!("?embed=1{url}")).size(312, 480).open();
     page.select(".story-tabs button:has([data-number='2'])").click();
     page.select(".story-tabs [data-number='1']");
     page.select("#lesson-view [data-mark='2']");

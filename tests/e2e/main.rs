@@ -86,6 +86,7 @@ mod loading;
 mod manual_delivery;
 mod manual_images;
 mod merging;
+mod narrow_embeds;
 mod next_click;
 mod offline;
 mod page;
