@@ -197,3 +197,46 @@ fn a_focused_lesson_moves_the_focus_without_scrolling_back_to_itself() {
         assert_eq!(page.evaluate("return scrollY"), 2000, "{ui}");
     }
 }
+
+// ---- Theme
+
+fn wait_for_theme(page: &Page, index: u16, theme: &str) {
+    let script = format!(
+        "const [red] = getComputedStyle(document.documentElement).backgroundColor.match(/\\d+/);
+         return (red < 128 ? 'dark' : 'light') === '{theme}'"
+    );
+    in_frame(page, index, || {
+        page.state();
+        page.wait_until(&format!("iframe {index} to be {theme}"), &script);
+    });
+}
+
+#[test]
+fn an_embed_follows_the_theme_of_its_page_unless_its_url_has_one() {
+    // The page declares no `color-scheme`. Its light theme differs from the stored one, and its dark
+    // theme from the system's.
+    let body = [
+        "<style>.night { color: oklch(0.9 0.02 250) } iframe { height: 200px }</style>
+         <script>localStorage.quorate = 'theme=dark'</script><main id=text>",
+        &custom_element(&format!("?ui=figure{RUN}")),
+        &iframe(SAME_ORIGIN, &format!("?embed=1{RUN}")),
+        &iframe(SAME_ORIGIN, &format!("?ui=figure&theme=dark{RUN}")),
+    ];
+    let page = host(&body.concat()).open();
+    // An emulated preference would override the one that an iframe gets from its host.
+    page.devtools("Emulation.setEmulatedMedia", json!({ "features": [] }));
+    for (class, theme) in [("", "light"), ("night", "dark"), ("", "light")] {
+        page.evaluate(&format!("text.className = '{class}'"));
+        wait_for_theme(&page, 0, theme);
+        wait_for_theme(&page, 1, theme);
+        wait_for_theme(&page, 2, "dark");
+    }
+
+    // A deck hides all slides but one.
+    for change in ["text.hidden = true", "text.className = 'night'", "text.hidden = false"] {
+        page.evaluate(change);
+        page.flush_layout();
+    }
+    wait_for_theme(&page, 0, "dark");
+    wait_for_theme(&page, 1, "dark");
+}

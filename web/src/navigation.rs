@@ -57,6 +57,10 @@ pub(crate) fn initial_state() -> AppState {
         preferences.apply(&name, &value);
         presentation.apply(&name, &value);
     }
+    // An embed follows its host page, whatever the reader has chosen in the full app.
+    if presentation.is_embedded() && browser::is_framed() {
+        preferences.theme = presentation.theme.unwrap_or_default();
+    }
     let route = current_route();
     browser::mark_routed();
     let reduces_motion = browser::media_query(REDUCED_MOTION).is_some_and(|it| it.matches());

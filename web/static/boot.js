@@ -29,7 +29,10 @@
     tags.find((tag) => subtags(tag)[0] === subtags(wanted)[0]);
   const languages = navigator.languages.map((tag) => ["lang", tag]).reverse();
   const isFramed = parent !== window;
-  for (const [name, value] of [...languages, ...readOptions(stored), ...urlOptions()]) {
+  const isFramedEmbed =
+    isFramed && urlOptions().some((option) => /^(embed=1|ui=(stage|slide|figure))$/i.test(option.join("=")));
+  const preferences = readOptions(stored).filter(([name]) => !(isFramedEmbed && name === "theme"));
+  for (const [name, value] of [...languages, ...preferences, ...urlOptions()]) {
     if (name === "lang") root.lang = findLanguage(value) ?? root.lang;
     if (name === "theme") root.dataset.theme = value;
   }
@@ -37,6 +40,20 @@
   addEventListener("hashchange", choosePage);
   // Shows a progress bar. The app removes the attribute; see `priority.rs`.
   root.toggleAttribute("data-loading", true);
+
+  // Only a host page of the same origin can be read. embed.js has a copy for other pages.
+  const followHostTheme = (frame) => {
+    const update = () => {
+      const [, red, green, blue] = parent.getComputedStyle(frame).color.split(" ").map(parseFloat);
+      frame.style.colorScheme = red + green + blue > 1.5 ? "dark" : "light";
+    };
+    frame.style.color = "color-mix(in srgb, currentColor, currentColor)";
+    frame.style.setProperty("transition", "color 1ms", "important");
+    frame.addEventListener("transitionend", update);
+    new parent.ResizeObserver(update).observe(frame);
+    update();
+  };
+  if (window.frameElement && window.name !== "quorate-playground") followHostTheme(frameElement);
 
   // `print.css` keeps an embed at this width.
   const recordWidth = () => {

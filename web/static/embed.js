@@ -13,6 +13,22 @@
     code = "unavailable";
   }
 
+  // The iframe's `color-scheme` sets its theme, unless its URL does. Few pages declare one, so it
+  // is derived from the text: light text means a dark page. boot.js has a copy for plain iframes.
+  const followHostTheme = (frame) => {
+    const update = () => {
+      const [, red, green, blue] = getComputedStyle(frame).color.split(" ").map(parseFloat);
+      frame.style.colorScheme = red + green + blue > 1.5 ? "dark" : "light";
+    };
+    // This converts the inherited color from any notation to `color(srgb R G B)`.
+    frame.style.color = "color-mix(in srgb, currentColor, currentColor)";
+    // The transition reports every change, however the page switches themes. A hidden iframe has
+    // no transitions, so it catches up when it appears.
+    frame.style.setProperty("transition", "color 1ms", "important");
+    frame.addEventListener("transitionend", update);
+    new ResizeObserver(update).observe(frame);
+  };
+
   class Playground extends HTMLElement {
     #frame;
     #isReady = false;
@@ -26,7 +42,7 @@
       this.#isReady = this.#hasBooted = false;
       this.#failure = undefined;
       const frame = Object.assign(document.createElement("iframe"), {
-        name: NAME, // opts in to status reports from boot.js
+        name: NAME, // opts in to status reports, and tells a slide that this page has its keys
         title: this.title || "Quorate",
         loading: "lazy",
         allow: "fullscreen; clipboard-write",
@@ -43,6 +59,7 @@
       };
       frame.onload = () => setTimeout(checkBoot, BOOT_GRACE_MS);
       frame.style.border = 0;
+      followHostTheme(frame);
       this.#frame = frame;
       this.style.display ||= "block";
       this.replaceChildren(this.#frame);

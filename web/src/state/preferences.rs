@@ -6,7 +6,7 @@ use quorate_player::PaceChoice;
 /// The color theme.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum Theme {
-    /// Follows the operating system.
+    /// Follows the operating system or, in an iframe, the host page.
     #[default]
     Auto,
     /// Dark text on a light background.

@@ -24,6 +24,7 @@ const ACE_LICENSE: &str = "ace-license.txt";
 const FONT: &str = "inter.woff2";
 const FONT_SHEET: &str = "font.css";
 const BOOT: &str = "boot.js";
+const EMBED: &str = "embed.js";
 const TRANSLATION: &str = "translation.js";
 const WORKER: &str = "worker.js";
 const SERVICE_WORKER: &str = "service-worker.js";
@@ -60,6 +61,8 @@ pub(crate) fn assemble(
     let boot = site.take_text(TRANSLATION)? + boot.as_str();
     index = replace(&index, &format!(r#"<script defer src="{TRANSLATION}"></script>"#), "")?;
     site.add(BOOT, minify::script(&boot));
+    let embed = site.take_text(EMBED)?;
+    site.add(EMBED, minify::script(&embed));
 
     let icon = site.take("icon.svg")?;
     index = replace(&index, "icon.svg", &site.add_hashed("icon", ".svg", icon))?;
@@ -229,7 +232,7 @@ mod tests {
         };
         let mut site = Site::default();
         let sheets = ["print.css", "b.css", "comparison.css", "commands.css", "lesson.css"];
-        for name in sheets.into_iter().chain(["icon.svg", WORKER, "web.js", "web_bg.wasm"]) {
+        for name in sheets.into_iter().chain(["icon.svg", EMBED, WORKER, "web.js", "web_bg.wasm"]) {
             site.add(name, input(name, name));
         }
         site.add(BOOT, input(BOOT, BOOT) + stills::PLACEHOLDER);
@@ -259,7 +262,8 @@ mod tests {
                 unhashed.insert(name);
             }
         }
-        assert_eq!(unhashed, ["boot.js", INDEX, LICENSES, SERVICE_WORKER, "worker.js"].into());
+        let expected = ["boot.js", "embed.js", INDEX, LICENSES, SERVICE_WORKER, "worker.js"];
+        assert_eq!(unhashed, expected.into());
         let sheets = site.files().filter(|(name, _)| name.ends_with(".css"));
         let sheets: Vec<&[u8]> = sheets.map(|(_, rules)| rules).collect();
         let last = format!("inter-{}.woff2", hash([FONT.as_bytes()]));

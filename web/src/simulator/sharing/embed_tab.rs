@@ -106,7 +106,7 @@ pub(super) fn EmbedTab(shared: &Shared) -> Html {
 
 fn fields(sim: &SimulatorContext, options: &UseStateHandle<EmbedOptions>, is_figure: bool) -> Html {
     let themes = [
-        (Theme::Auto, phrase!("System")),
+        (Theme::Auto, phrase!("Automatic")),
         (Theme::Light, phrase!("Light")),
         (Theme::Dark, phrase!("Dark")),
     ];
