@@ -1,7 +1,7 @@
 //! An embed is a guest: its host page keeps its keys and its scroll position, and sets its theme.
 //! It also prints with that page.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::page::{Key, Page, PageBuilder};
 
@@ -239,4 +239,82 @@ fn an_embed_follows_the_theme_of_its_page_unless_its_url_has_one() {
     }
     wait_for_theme(&page, 0, "dark");
     wait_for_theme(&page, 1, "dark");
+}
+
+// ---- Paper
+
+/// Defines `picture`, which returns the texts in an iframe's drawings.
+const PICTURE: &str = "const picture = () =>
+    [...document.querySelectorAll('.lab-stage svg text')].map((text) => text.textContent).join();";
+
+#[test]
+fn embeds_that_were_never_on_screen_have_their_pictures() {
+    let cases = [
+        (format!("?embed=1{QUIZ_LESSON}"), "#stage .node"),
+        ("?embed=1#/lab?preset=raft/partition&stop=4".to_owned(), "#lesson-node-E"),
+        (format!("?embed=1{RUN}"), "#protocol-node-C"),
+        ("?embed=1#/lab?preset=exercise/two-leaders".to_owned(), "#stage .node"),
+        (format!("?ui=figure{RUN}"), "#stage .node"),
+    ];
+    let frames: String = cases.iter().map(|(target, _)| iframe(OTHER_ORIGIN, target)).collect();
+    let page = host(&format!("{LONG_TEXT}</p>{frames}")).open();
+    for (index, (_, drawing)) in (0..).zip(cases) {
+        in_frame(&page, index, || page.select(drawing));
+    }
+    page.take_console(); // Chromium warns about preloads that are used late
+}
+
+/// Prints the host page. Returns the picture that the first iframe had on paper.
+fn print_figure(page: &Page) -> Value {
+    let snapshot = format!("{PICTURE} return [picture(), quorate.state()]");
+    let before = in_frame(page, 0, || {
+        // This handler runs after the app's.
+        page.evaluate(&format!("{PICTURE} onbeforeprint = () => (window.printed = picture())"));
+        page.evaluate(&snapshot)
+    });
+    page.devtools("Page.printToPDF", json!({}));
+    in_frame(page, 0, || {
+        assert_eq!(page.evaluate(&snapshot), before, "printing has changed the figure");
+        page.evaluate("return window.printed")
+    })
+}
+
+#[test]
+fn a_figure_prints_its_last_frame_unless_it_waits_or_the_reader_has_acted() {
+    let show = |page: &Page, command: &str| {
+        in_frame(page, 0, || {
+            page.select(".lab-stage svg text");
+            page.evaluate(&format!("quorate.pause(); return quorate.{command}.then(() => {{}})"));
+            let_timers_run(page);
+            page.evaluate(&format!("{PICTURE} return picture()"))
+        })
+    };
+    for (options, prints_end) in
+        [("", true), ("&panel=logs", true), ("&panel=space-time", true), ("&play=0", false)]
+    {
+        let figure = iframe(OTHER_ORIGIN, &format!("?ui=figure{options}{RUN}"));
+        let page = host(&format!("{LONG_TEXT}</p>{figure}")).open();
+        let last_frame = show(&page, "seek(400)");
+        let early_frame = show(&page, "seek(105)");
+        assert_ne!(early_frame, last_frame);
+        let expected = if prints_end { last_frame } else { early_frame };
+        assert_eq!(print_figure(&page), expected, "{options}");
+
+        let changed_frame = show(&page, "act('crash A')");
+        assert_eq!(print_figure(&page), changed_frame, "{options}");
+        page.take_console(); // Chromium warns about preloads that are used late
+    }
+}
+
+#[test]
+fn an_embed_from_a_phone_fills_wider_paper_and_has_its_own_background() {
+    let page = PageBuilder::new("?embed=1#/lab?preset=exercise/two-leaders").size(328, 480).open();
+    page.select(".has-task #stage .node");
+    page.wait_until_settled();
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+    page.resize(718, 480);
+    let (.., width, _) = page.select("#stage").rectangle();
+    assert!(width >= 328.0, "the picture has shrunk to {width} px");
+    let background = "return getComputedStyle(document.querySelector('.page')).backgroundColor";
+    assert_ne!(page.evaluate(background), "rgba(0, 0, 0, 0)");
 }

@@ -8,6 +8,7 @@ use quorate_scenario::{ParseWarning, Position, parse_duration};
 use quorate_simulator::{Action, EventKind, MessageFilter};
 use yew::{Callback, Html, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
+use super::figure_print::use_last_frame_in_print;
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::SessionHandle;
@@ -93,6 +94,7 @@ pub(crate) fn Figure() -> Html {
     // A figure that only peeks over the edge of the screen would end before the reader gets to it.
     let middle = use_node_ref();
     use_simulation(&sim, &middle);
+    use_last_frame_in_print(&sim, options.figure.waits);
     let dispatcher = sim.app.dispatcher();
     use_effect_with(options.warning.clone(), move |warning| {
         if let Some(warning) = warning {

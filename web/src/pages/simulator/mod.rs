@@ -6,6 +6,7 @@
 //! components render only after an event or a change of status.
 
 pub(crate) mod figure;
+mod figure_print;
 pub(crate) mod preview;
 mod url_sync;
 

@@ -6,7 +6,9 @@ use gloo::timers::callback::Timeout;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, ResizeObserver};
-use yew::{NodeRef, hook, use_effect_with, use_state_eq};
+use yew::{NodeRef, hook, use_effect, use_effect_with, use_state_eq};
+
+use super::is_framed;
 
 /// The element's current width and height in whole pixels, or `None` until it has been measured.
 #[hook]
@@ -19,8 +21,7 @@ pub(crate) fn use_element_size(node: &NodeRef) -> Option<(u32, u32)> {
         let (last_size, pause) = (Cell::new(None), Cell::new(None));
         let on_resize = move |_: JsValue, observer: ResizeObserver| {
             let Some(element) = target_element.clone() else { return };
-            let area = element.get_bounding_client_rect();
-            let size = Some((area.width().round() as u32, area.height().round() as u32));
+            let size = Some(measure(&element));
             if last_size.replace(size) != size {
                 // Rendering may resize the element again. The browser reports an error if that
                 // happens to an observed element within the same frame.
@@ -41,5 +42,20 @@ pub(crate) fn use_element_size(node: &NodeRef) -> Option<(u32, u32)> {
             drop(on_resize);
         }
     });
+
+    // Chromium suspends the observer while a cross-origin iframe is off screen, but still prints
+    // the iframe. The timer lets the effects of the element's ancestors place it first.
+    let (node, setter) = (node.clone(), size.setter());
+    use_effect(move || {
+        let element = node.cast::<Element>().filter(|_| is_framed());
+        let timer =
+            element.map(|element| Timeout::new(0, move || setter.set(Some(measure(&element)))));
+        move || drop(timer)
+    });
     *size
+}
+
+fn measure(element: &Element) -> (u32, u32) {
+    let area = element.get_bounding_client_rect();
+    (area.width().round() as u32, area.height().round() as u32)
 }

@@ -56,9 +56,9 @@ pub(crate) fn GridView() -> Html {
     use_effect_with(Rc::as_ptr(&grid), {
         let grid = SharedCanvas::clone(&grid);
         move |_| {
-            let draw = move |session: &Session| {
+            let draw = move |session: &Session, may_skip| {
                 grid.borrow_mut().sync(session);
-                grid.borrow_mut().draw(true);
+                grid.borrow_mut().draw(may_skip);
             };
             renderer.set_grid_renderer(Some(Rc::new(draw)));
             move || renderer.set_grid_renderer(None)

@@ -33,7 +33,8 @@ pub(crate) fn LessonStage() -> Html {
     let place = use_state_eq(|| None::<ClusterPlace>);
     let set_place = use_memo(place.setter(), |it| it.clone().to_callback().reform(Some));
     let area = place.and_then(|place| place.area);
-    use_effect_with((cluster.clone(), area), |(cluster, area)| {
+    // An effect may run too late for a printout, for which the diagrams have just been resized.
+    use_memo((cluster.clone(), area), |(cluster, area)| {
         if let (Some(cluster), Some(area)) = (cluster.cast::<HtmlElement>(), area) {
             for (name, value) in ["left", "top", "width", "height"].into_iter().zip(*area) {
                 // The Content Security Policy allows CSSOM updates but not `style` attributes.

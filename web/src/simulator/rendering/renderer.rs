@@ -43,8 +43,8 @@ pub(crate) struct ViewOptions {
 #[derive(Clone)]
 pub(crate) struct ClusterRenderer(Rc<Inner>);
 
-/// A callback that draws the grid view in place of the SVG.
-type DrawGrid = Rc<dyn Fn(&Session)>;
+/// A callback that draws the grid view in place of the SVG. It may skip a frame if the flag is set.
+type DrawGrid = Rc<dyn Fn(&Session, bool)>;
 
 /// A callback that draws the protocol's diagram. The component that shows the diagram owns it.
 type DrawDiagram = Weak<dyn Fn(&Session)>;
@@ -106,12 +106,21 @@ impl ClusterRenderer {
 
     /// Draws the session at its current playback time.
     pub(crate) fn draw(&self, session: &Session) {
+        self.draw_frame(session, true);
+    }
+
+    /// Like [`Self::draw`], for a frame that the grid view's flash limit must not skip.
+    pub(crate) fn draw_still(&self, session: &Session) {
+        self.draw_frame(session, false);
+    }
+
+    fn draw_frame(&self, session: &Session, may_skip: bool) {
         for draw in self.0.draw_diagrams.borrow().iter().filter_map(Weak::upgrade) {
             draw(session);
         }
         if session.uses_grid_view() {
             let draw_grid = self.0.draw_grid.borrow().clone();
-            return draw_grid.into_iter().for_each(|draw| draw(session));
+            return draw_grid.into_iter().for_each(|draw| draw(session, may_skip));
         }
         let view = self.0.view.borrow();
         if view.size.0 == 0 || view.size.1 == 0 {
