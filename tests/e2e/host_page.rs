@@ -213,10 +213,11 @@ fn wait_for_theme(page: &Page, index: u16, theme: &str) {
 
 #[test]
 fn an_embed_follows_the_theme_of_its_page_unless_its_url_has_one() {
-    // The page declares no `color-scheme`. Its light theme differs from the stored one, and its dark
-    // theme from the system's.
+    // The page declares no `color-scheme`. Its light theme differs from the stored one, and its
+    // dark theme from the system's.
     let body = [
-        "<style>.night { color: oklch(0.9 0.02 250) } iframe { height: 200px }</style>
+        "<style>.night { color: oklch(0.9 0.02 250) }</style>", // tidy: the host's own color
+        "<style>iframe { height: 200px }</style>
          <script>localStorage.quorate = 'theme=dark'</script><main id=text>",
         &custom_element(&format!("?ui=figure{RUN}")),
         &iframe(SAME_ORIGIN, &format!("?embed=1{RUN}")),
@@ -316,5 +317,5 @@ fn an_embed_from_a_phone_fills_wider_paper_and_has_its_own_background() {
     let (.., width, _) = page.select("#stage").rectangle();
     assert!(width >= 328.0, "the picture has shrunk to {width} px");
     let background = "return getComputedStyle(document.querySelector('.page')).backgroundColor";
-    assert_ne!(page.evaluate(background), "rgba(0, 0, 0, 0)");
+    assert_ne!(page.evaluate(background), "rgba(0, 0, 0, 0)"); // tidy: transparent
 }
