@@ -1,38 +1,26 @@
 //! The viewing time from an action to its result. `docs/measurements.md` quotes what these print.
 
-use std::collections::BTreeSet;
-
 use quorate_catalog::PROTOCOLS;
 use quorate_conformance::common::Failures;
 use quorate_core::{Operation, Service};
 use quorate_lesson::RunSide;
-use quorate_test_tiers::seeds;
+use quorate_test_tiers::by_tier;
 
 use super::visitor::Button::{Crash, Heal, Partition, Restart, Skip, Write};
-use super::visitor::{FRAME_MS, PATIENCE_MS, Visitor};
+use super::visitor::{PATIENCE_MS, Visitor};
 
 /// The limit for the first caption about an action's consequence.
 pub(super) const CAPTION_MS_MAX: f64 = 3_500.0;
-/// The captions of a rival candidate and of its voters.
-const RIVAL_MS: f64 = 8_000.0;
 
-/// Prints the waits of a visit, and checks each against its limit. That grows by `rival_ms` for
-/// each rival candidate.
-fn measure(name: &str, limits: &[(&str, f64)], rival_ms: f64, visit: &dyn Fn(&mut Visitor) -> f64) {
+/// Prints the waits of a visit, and checks each against its limit. The limits hold for the slowest
+/// of these runs, in which several candidates compete.
+fn measure(name: &str, limits: &[(&str, f64)], visit: &dyn Fn(&mut Visitor) -> f64) {
     let mut failures = Failures::default();
     for &(protocol, limit_ms) in limits {
         let mut waits = Vec::new();
-        for seed in seeds(3, 21) {
+        for seed in 0..by_tier(3, 21) {
             let mut visitor = Visitor::arrive(protocol, seed);
             let ms = visit(&mut visitor);
-            // The start-up and the failover each need one candidate.
-            let is_candidacy =
-                |text: &str| text.contains("a candidate") || text.contains("runs for");
-            let candidacies = visitor.seen.iter().filter(|sighting| is_candidacy(&sighting.text));
-            let candidates = BTreeSet::from_iter(candidacies.map(|sighting| sighting.event)).len();
-            let rivals = candidates.saturating_sub(2);
-            // The end of a wait is seen up to one frame late.
-            let limit_ms = limit_ms + FRAME_MS + rival_ms * rivals as f64;
             failures.check(ms <= limit_ms, || format!("{ms} ms: {}", visitor.story()));
             waits.push(ms / 1_000.0);
         }
@@ -53,7 +41,7 @@ fn await_result(visitor: &mut Visitor, write: Operation) -> f64 {
 fn every_action_shows_its_first_consequence_within_seconds() {
     let protocols =
         ["raft", "multi-paxos", "zab", "totem", "basic-paxos", "fast-paxos", "rumor", "swim"];
-    measure("first caption", &protocols.map(|id| (id, CAPTION_MS_MAX)), 0.0, &|visitor| {
+    measure("first caption", &protocols.map(|id| (id, CAPTION_MS_MAX)), &|visitor| {
         let mut longest: f64 = 0.0;
         for button in [Write, Crash, Restart, Partition, Heal] {
             visitor.watch_to_the_end();
@@ -69,7 +57,7 @@ fn every_action_shows_its_first_consequence_within_seconds() {
 #[test]
 fn a_write_is_answered_within_seconds() {
     let protocols = ["raft", "multi-paxos", "zab", "totem"];
-    measure("first write", &protocols.map(|id| (id, 15_000.0)), 0.0, &|visitor| {
+    measure("first write", &protocols.map(|id| (id, 15_000.0)), &|visitor| {
         visitor.watch(2_000.0, &|_| false);
         let write = visitor.write();
         await_result(visitor, write)
@@ -78,8 +66,8 @@ fn a_write_is_answered_within_seconds() {
 
 #[test]
 fn a_write_just_after_a_crash_is_answered_soon_after_the_failover() {
-    let limits = [("raft", 25e3), ("multi-paxos", 25e3), ("zab", 45e3), ("totem", 40e3)];
-    measure("write after a crash", &limits, RIVAL_MS, &|visitor| {
+    let limits = [("raft", 40e3), ("multi-paxos", 40e3), ("zab", 45e3), ("totem", 35e3)];
+    measure("write after a crash", &limits, &|visitor| {
         visitor.watch_to_the_end();
         visitor.press(Crash);
         visitor.watch(1_000.0, &|_| false);
@@ -90,9 +78,9 @@ fn a_write_just_after_a_crash_is_answered_soon_after_the_failover() {
 
 #[test]
 fn the_partition_experiment_is_short() {
-    let limits = [("raft", 50e3), ("multi-paxos", 60e3), ("zab", 80e3)];
+    let limits = [("raft", 60e3), ("multi-paxos", 60e3), ("zab", 70e3)];
     for (name, opening_ms) in [("experiment", PATIENCE_MS), ("experiment at once", 2_000.0)] {
-        measure(name, &limits, RIVAL_MS, &|visitor| {
+        measure(name, &limits, &|visitor| {
             visitor.watch(opening_ms, &|it| it.player.has_narration_ended());
             let start_ms = visitor.now_ms;
             visitor.partition_experiment();
@@ -104,7 +92,7 @@ fn the_partition_experiment_is_short() {
 #[test]
 fn a_skip_shows_the_result_and_the_outcome() {
     let limits = Vec::from_iter(PROTOCOLS.iter().map(|protocol| (protocol.meta().id, 5_000.0)));
-    measure("skip", &limits, 0.0, &|visitor| {
+    measure("skip", &limits, &|visitor| {
         visitor.watch_to_the_end();
         visitor.press(Crash);
         visitor.watch(1_000.0, &|_| false);
