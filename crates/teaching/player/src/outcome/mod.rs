@@ -123,22 +123,22 @@ macro_rules! sides {
 use sides;
 
 /// A goal that the running nodes have reached.
-struct Goal {
+struct Goal<'a> {
     /// What it means for the future.
     promise: Promise,
     /// The state of the nodes, as a sentence that is true even if the promise is void.
     fact: String,
     /// A headline for the fact. Without one, the fact is the headline.
-    headline: Option<&'static str>,
+    headline: Option<&'a str>,
     /// The sentences that follow the fact if the promise holds.
     consequence: Option<String>,
     /// A reason, apart from the caveats, why a client may get no response.
     obstacle: Option<Text>,
 }
 
-impl Goal {
+impl<'a> Goal<'a> {
     /// A goal whose fact says everything.
-    const fn new(promise: Promise, headline: &'static str, fact: String) -> Self {
+    const fn new(promise: Promise, headline: &'a str, fact: String) -> Self {
         Self { promise, fact, headline: Some(headline), consequence: None, obstacle: None }
     }
 
@@ -162,7 +162,7 @@ impl Observer<'_> {
     }
 
     /// The only definition of *Settled*: the goal is reached, and nothing voids its promise.
-    fn settled(&self, goal: Goal) -> ClusterOutcome {
+    fn settled(&self, goal: Goal<'_>) -> ClusterOutcome {
         let Goal { promise, fact, headline, consequence, obstacle } = goal;
         match (self.world.caveat(promise), obstacle) {
             (Some(caveat), _) if promise == Promise::Progress => {

@@ -88,17 +88,17 @@ impl Observer<'_> {
         }
         let (headline, fact) = match best(read).0.ability() {
             Ability::Unable(shortfall) => (
-                tr!(language, "Available for writes only."),
+                tr!(language, "Key {key} is available for writes only."),
                 self.explain(shortfall, all(read).ability()),
             ),
             Ability::Able | Ability::Uncertain(_) => {
                 let scope = if sides.len() > 1 { Scope::OneSide } else { Scope::Running };
-                (tr!(language, "Available."), self.quorum(best(write).0, scope))
+                (tr!(language, "Key {key} is available."), self.quorum(best(write).0, scope))
             }
         };
         let stranded = |client| self.stranded(client, best(awaited(client).unwrap_or(write)).1);
         let obstacle = self.clients().find_map(stranded);
-        self.settled(Goal { obstacle, ..Goal::new(Promise::Progress, headline, fact) })
+        self.settled(Goal { obstacle, ..Goal::new(Promise::Progress, &headline, fact) })
     }
 
     /// Explains why a side with a quorum may still not respond to some client.
