@@ -118,10 +118,6 @@ impl Subject {
         Some(Self { node: event.location?, summary: event.after?.summary })
     }
 
-    pub(super) fn is_leader(&self) -> bool {
-        self.summary.is_some_and(|summary| summary.role.is_leader)
-    }
-
     /// True if the node has since changed its role or its term, ballot or epoch.
     pub(super) fn has_changed(&self, world: &World) -> bool {
         let process = world.processes().get(self.node.index());

@@ -60,7 +60,7 @@ impl Requests {
             {
                 sentences.insert(0, result(command, text));
             }
-            let mut sentence = result(command, self.give_up_text(command, event, log, world));
+            let mut sentence = result(command, self.give_up_text(command, event, world));
             // Other requests are resent, so the reader needs to know why this one is not.
             let server = log.last_server(command.id.client, event.number);
             sentence.note = server.map(|node| text!("sent only to {node}"));
@@ -195,7 +195,7 @@ impl Requests {
         Some(sentence)
     }
 
-    fn give_up_text(&self, command: Command, event: &Event, log: &EventLog, world: &World) -> Text {
+    fn give_up_text(&self, command: Command, event: &Event, world: &World) -> Text {
         let Command { id: RequestId { client, .. }, operation } = command;
         let EventKind::Received { message, .. } = event.kind else {
             return text!(
@@ -211,13 +211,10 @@ impl Requests {
         if !is_log || receipts.count() != 1 {
             return text!("{client} gets no result from {node}, and gives up on {operation}");
         }
-        let server = log.get(event.cause).and_then(|entry| entry.subject);
+        // A response does not say why the server rejected the request.
         match operation {
             Operation::Get { .. } => text!("{node} rejects {operation}, so {client} gets no value"),
-            _ if server.is_some_and(|server| server.is_leader()) => {
-                text!("{node} rejects the request, so {operation} was not written")
-            }
-            _ => text!("{node} is not the leader, so {operation} was not written"),
+            _ => text!("{node} rejects the request, so {operation} was not written"),
         }
     }
 

@@ -59,7 +59,7 @@ fn the_majoritys_value_also_wins_if_it_is_written_first() {
         visitor.press(Button::Heal);
         visitor.watch_to_the_end();
         let fate = match protocol {
-            "zab" => "is not the leader, so SET x 9 was not written",
+            "zab" => "rejects the request, so SET x 9 was not written",
             _ => "discards SET x 9",
         };
         assert_in_order(&visitor, &[fate, "x = 5 on all 5 servers."]);
