@@ -44,16 +44,9 @@ impl Observer<'_> {
         let fact = fact.render(language);
         // Whether the value is final matters more than whether a client learns it.
         let is_final = self.world.caveat(Promise::Finality).is_none();
-        if is_final && let Some(client) = self.waiting_clients().next() {
+        if is_final && self.waiting_clients().next().is_some() {
             if all.learners.is_empty() {
-                let reason = tr!(language, "{client} is still waiting.");
-                return self.undecided(
-                    tr!(language, "Not yet learned."),
-                    Some(&fact),
-                    &reason,
-                    all,
-                    best,
-                );
+                return self.undecided(tr!(language, "Not yet learned."), Some(&fact), all, best);
             }
             // A node that knows the value responds without a quorum.
             let mut servers: Vec<NodeId> = all.learners.iter().collect();
@@ -87,8 +80,7 @@ impl Observer<'_> {
             || self.waiting_clients().next().is_some()
             || all.has_votes && self.world.is_in_aftermath();
         if is_proposing || matches!(best.1.decide, Ability::Unable(_)) {
-            let reason = tr!(language, "No value is chosen so far.");
-            return self.undecided(tr!(language, "Not yet agreed."), None, reason, all, best);
+            return self.undecided(tr!(language, "Not yet agreed."), None, all, best);
         }
         let has_requests = self.world.clients().iter().any(|it| !it.operations().is_empty());
         let (headline, reason) = if all.has_votes || has_requests {
@@ -102,15 +94,15 @@ impl Observer<'_> {
     }
 
     /// Says whether any node can still learn a value. `chosen` states the value, if there is one.
-    /// `headline` and `reason` apply if a node can.
+    /// `headline` applies if a node can.
     fn undecided(
         &self,
         headline: &str,
         chosen: Option<&str>,
-        reason: &str,
         all: &DecisionStatus,
         (side, best): &Side,
     ) -> ClusterOutcome {
+        let fact = chosen.unwrap_or(tr!(self.language, "No value is chosen so far."));
         let with_value =
             |it: &str| chosen.map_or_else(|| it.to_owned(), |value| self.join(value, it));
         let stranded = self.waiting_clients().find_map(|client| self.stranded(client, side));
@@ -125,9 +117,9 @@ impl Observer<'_> {
                     self.stuck_without(reason, all.decide)
                 }
             }
-            (Ability::Uncertain(why), _) => self.no_guarantee(chosen.unwrap_or(reason), why.text()),
-            (Ability::Able, Some(why)) => self.no_guarantee(chosen.unwrap_or(reason), why),
-            (Ability::Able, None) => self.not_yet(headline, with_value(reason)),
+            (Ability::Uncertain(why), _) => self.no_guarantee(fact, why.text()),
+            (Ability::Able, Some(why)) => self.no_guarantee(fact, why),
+            (Ability::Able, None) => self.not_yet(headline, fact.to_owned()),
         }
     }
 }

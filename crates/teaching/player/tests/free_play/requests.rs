@@ -1,8 +1,9 @@
 //! The stories of particular requests.
 
+use quorate_core::Language::English;
 use quorate_core::{Key, NodeId, Operation};
 use quorate_lesson::RunSide;
-use quorate_player::{Command, NextAction, PaceChoice, Speed};
+use quorate_player::{ClusterOutcome, Command, NextAction, PaceChoice, Speed};
 use quorate_test_tiers::seeds;
 
 use super::visitor::{Button, PATIENCE_MS, Visitor};
@@ -164,4 +165,12 @@ fn a_constant_speed_ends_with_the_outcome_and_the_results() {
     assert!(visitor.has_seen_success(write), "{}", visitor.story());
     visitor.press(Button::Restart);
     assert_eq!(visitor.player.outcome(RunSide::First), None);
+}
+
+#[test]
+fn an_outcome_says_once_that_a_client_waits() {
+    let visitor = Visitor::open("1.basic-paxos.n5.c1.x1.w0~10.ask.X.A.S5~110.end");
+    let outcome = ClusterOutcome::new(visitor.world(), English);
+    assert_eq!(outcome.headline, "Not yet learned.");
+    assert!(outcome.reason.ends_with("yet. X is still waiting for SET x 5."), "{outcome:?}");
 }
