@@ -189,8 +189,8 @@ pub struct ClientVisual {
     pub at: Point,
     /// The pending operation, or an empty string if there is none.
     pub pending: String,
-    /// True if `pending` is the user's request, and waits behind another one.
-    pub is_queued: bool,
+    /// The number of requests that wait behind the pending one.
+    pub queued: usize,
     /// The classes for the color of the request in the caption, if it has one.
     pub color: Option<&'static str>,
     /// The position of the node that is handling the pending operation. `None` if the protocol's
@@ -479,11 +479,18 @@ impl ClusterDiagram {
             };
             Some([operation, response.render(language)])
         });
+
+        // The label has the color of the user's request, even while it only counts that request.
         let own = self.options.request.filter(|request| request.id.client == id);
-        let queued = own.filter(|request| client.operation(request.id).is_none());
-        let latest = queued.or(client.operations().last().map(|latest| latest.command));
-        let pending = queued.or(pending_request.map(|(command, _)| command));
+        let own_queued = own.filter(|request| client.operation(request.id).is_none());
+        let latest = own_queued.or(client.operations().last().map(|latest| latest.command));
+
+        let queued = client.queued_requests();
         let activity = match pending_request {
+            Some((Command { operation, .. }, node)) if queued > 0 => {
+                text!("waiting for {node} to complete {operation}, with {queued} more queued")
+                    .render(language)
+            }
             Some((command, node)) => {
                 text!("waiting for {node} to complete {operation}", operation = command.operation)
                     .render(language)
@@ -497,8 +504,9 @@ impl ClusterDiagram {
         Some(ClientVisual {
             id,
             at,
-            pending: pending.map_or_else(String::new, |command| command.operation.to_string()),
-            is_queued: queued.is_some(),
+            pending: pending_request
+                .map_or_else(String::new, |(command, _)| command.operation.to_string()),
+            queued,
             timeout: client
                 .timeout_period()
                 .filter(|_| !world.setup().is_manual && !self.hides(ClusterDetail::Timers)),

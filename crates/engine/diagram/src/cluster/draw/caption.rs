@@ -276,40 +276,45 @@ fn displaced_epoch<'a>(node: &'a NodeVisual, diagram: &ClusterDiagram) -> Option
     (is_epoch && node.has_headline() && !is_shown).then_some(&*node.headline)
 }
 
-/// A client's name, and its pending operation or else its latest response.
+/// A client's name, and its pending operation and queue, or else its latest response.
 pub(super) fn client_rows(client: &ClientVisual, language: Language, room: Area) -> Vec<Row> {
     let width = room.width();
     // In a flat room, the name shares the line.
     let is_flat = room.height() < width / 2.0;
-    let pending = &*client.pending;
-    let state = match &client.last_completed {
-        _ if client.is_queued => Some(("waits", [pending, tr!(language, "queued" as request)])),
-        _ if !pending.is_empty() => Some(("waits", [pending, tr!(language, "pending" as diagram)])),
-        Some([operation, response]) => Some(("answered", [&**operation, response])),
-        None => None,
-    };
-    let state = state.map(|(class, parts)| {
-        let chip = Chip::value(
-            parts.join(tr!(language, ", " as clause)),
-            pending.is_empty(),
-            // The default tint would suggest a term or a ballot.
-            client.color.or(Some(class::epoch(0))),
-        );
+    let chip_width = if is_flat { width - Font::LABEL.size - GAP.width } else { width };
 
-        Label::chip(
-            &chip,
-            class,
-            if is_flat { width - Font::LABEL.size - GAP.width } else { width },
-        )
+    let class = if client.pending.is_empty() { "answered" } else { "waits" };
+    // The default tint would suggest a term or a ballot.
+    let color = client.color.or(Some(class::epoch(0)));
+    let mut states = client_states(client, language).into_iter().map(|text| {
+        Label::chip(&Chip::value(text, client.pending.is_empty(), color), class, chip_width)
     });
     // A crowd of clients has room only for names.
-    let state = state.filter(|it| {
-        width >= CLIENT_STATE_WIDTH_MIN && it.size.height <= room.height() + GAP.width
+    let state = states.find(|label| {
+        width >= CLIENT_STATE_WIDTH_MIN && label.size.height <= room.height() + GAP.width
     });
+
     let name = |text: &str| Label::text("name", Font::LABEL, text);
     let full = name(&tr!(language, "Client {client}", client = client.id));
     let spare =
         width - state.as_ref().filter(|_| is_flat).map_or(0.0, |it| it.size.width + GAP.width);
     let name = if full.size.width <= spare { full } else { name(&client.id.to_string()) };
     [name].into_iter().chain(state).map(|it| (Detail::Fact, it)).collect()
+}
+
+/// The ways to state what a client is doing, from the longest to the shortest.
+fn client_states(client: &ClientVisual, language: Language) -> Vec<String> {
+    let join = |one: &str, other: &str| [one, other].join(tr!(language, ", " as clause));
+    let pending = &client.pending;
+    let queued = client.queued;
+    match &client.last_completed {
+        _ if queued > 0 => {
+            vec![join(pending, &tr!(language, "+{queued} queued")), format!("{pending} +{queued}")]
+        }
+        _ if !pending.is_empty() => {
+            vec![join(pending, tr!(language, "pending" as diagram)), pending.clone()]
+        }
+        Some([operation, response]) => vec![join(operation, response)],
+        None => Vec::new(),
+    }
 }
