@@ -164,6 +164,7 @@ fn use_panels(
     let places = use_memo(key, |_| RefCell::new((0.0, PanelPlaces::default())));
     let (is_free_play, has_own_view) = (sim.is_free_play(), has_own_view(&sim.app, &sim.session));
     let shows_facts = shows_facts(&sim.app, &sim.session);
+    let mode = sim.mode();
     let draw: Draw = Box::new(move |session, size| {
         let request = session.own_request().filter(|_| is_free_play);
         let mut memory = places.borrow_mut();
@@ -183,6 +184,7 @@ fn use_panels(
                 selection,
                 animates,
                 request,
+                has_sent_request: mode == Mode::FreePlay && session.has_sent_request(),
                 shows_facts,
                 emphasis: emphasis.as_ref(),
                 ..Default::default()
@@ -198,6 +200,6 @@ fn use_panels(
     });
     let is_seeking = sim.player(Player::is_seeking);
     let main_view = sim.app.presentation.main_view;
-    let inputs = (options, is_free_play, shows_facts, has_own_view, main_view, is_seeking);
+    let inputs = (options, mode, shows_facts, has_own_view, main_view, is_seeking);
     use_surface(sim, id_prefixes, inputs, draw)
 }

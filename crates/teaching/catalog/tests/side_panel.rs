@@ -223,6 +223,34 @@ fn a_panel_is_tagged_as_past_once_its_subject_is_over() {
 }
 
 #[test]
+fn after_a_request_only_an_open_election_precedes_the_state_machines() {
+    for (protocol, election) in
+        [("raft", "votes"), ("multi-paxos", "promises"), ("zab", "election")]
+    {
+        let mut run = play(&format!("{protocol} n5 c1 x7 w0~800 X L S5~1500 crash leader~0 end"));
+        let mut places = PanelPlaces::default();
+        let mut first_tables = Vec::new();
+        while run.clock() < 3_000 * MILLISECOND {
+            run.advance(run.clock() + 10 * MILLISECOND, u64::MAX);
+            let options = LessonPictureOptions {
+                size: VISIBLE,
+                shows_facts: true,
+                has_sent_request: run.clock() > 800 * MILLISECOND,
+                ..Default::default()
+            };
+            let (describe, choice) = (diagrams(protocol), PanelChoice::FirstThree);
+            let panels =
+                ProtocolDiagram::side_panel(&describe, &run, &options, choice, &mut places);
+            let mut ids = panels.elements.into_iter().map(|element| element.id);
+            first_tables.extend(ids.find(|id| id == "state" || id == election));
+            first_tables.dedup();
+        }
+        let expected = [election, "state", election, "state"].map(str::to_owned);
+        assert!(first_tables.ends_with(&expected), "{protocol}: {first_tables:?}");
+    }
+}
+
+#[test]
 fn the_token_of_a_second_ring_follows_that_of_the_first() {
     let (mut run, mut places) = (play("totem n5 x7 w0~1000 cut AB-CDE~900 end"), <_>::default());
     draw(&run, Language::English, PanelChoice::FirstThree, &mut places);

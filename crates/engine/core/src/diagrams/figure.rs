@@ -50,10 +50,23 @@ pub enum PanelPriority {
     Main,
     /// It follows the main table, without the parts that the cluster view shows.
     High,
+    /// It shows the applied data. Until the user sends a request, it counts as [`Self::Normal`].
+    StateMachines,
     /// It keeps its place in the protocol's order.
     Normal,
+    /// It shows an election that is over. Until the user sends a request, it counts as
+    /// [`Self::High`].
+    FinishedElection,
     /// It repeats the cluster view and the space-time diagram, so the side panel omits it.
     Redundant,
+}
+
+impl PanelPriority {
+    /// The priority of the panel that shows an election.
+    #[must_use]
+    pub const fn of_election(is_open: bool) -> Self {
+        if is_open { Self::High } else { Self::FinishedElection }
+    }
 }
 
 impl Panel {

@@ -57,6 +57,9 @@ pub struct LessonPictureOptions<'a> {
     pub draws_cluster: bool,
     /// The user's latest request, which has its own color.
     pub request: Option<Command>,
+    /// True once the user has sent a request. The side panel then prefers the state machines to a
+    /// finished election.
+    pub has_sent_request: bool,
     /// The styles of the messages in the cluster view.
     pub emphasis: Option<&'a Emphasis>,
 }
@@ -81,6 +84,7 @@ impl Default for LessonPictureOptions<'_> {
             tab_bar_height: None,
             draws_cluster: true,
             request: None,
+            has_sent_request: false,
             emphasis: None,
         }
     }

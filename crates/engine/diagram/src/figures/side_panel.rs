@@ -30,8 +30,16 @@ impl ProtocolDiagram {
                 panels.remove(index);
             }
             panels.retain(|it| it.priority != PanelPriority::Redundant);
+            for panel in &mut panels {
+                remove_duplicates(panel, has_main_panel);
+                panel.priority = match (panel.priority, options.has_sent_request) {
+                    (PanelPriority::FinishedElection, false) => PanelPriority::High,
+                    (PanelPriority::StateMachines, false) => PanelPriority::Normal,
+                    (priority, _) => priority,
+                };
+            }
             panels.compact_sort_by_key(|it| it.priority);
-            panels.iter_mut().for_each(|it| remove_duplicates(it, has_main_panel));
+            places.free_reranked(&panels);
             places.promote(&panels[..panels.len().min(FIRST_PANELS)]);
             let violation = source::violation(world, run);
             let sheet = Sheet { violation, is_dense: true, ..Sheet::default() };
@@ -43,7 +51,8 @@ impl ProtocolDiagram {
 /// A second drawing of the nodes and their messages would put each node in two places.
 fn remove_duplicates(panel: &mut Panel, has_main_panel: bool) {
     // A script's ring or quorum may have no counterpart in the cluster view.
-    let is_declared = panel.priority == PanelPriority::High;
+    let is_declared =
+        matches!(panel.priority, PanelPriority::High | PanelPriority::FinishedElection);
     match &mut panel.figure {
         Figure::Ring(ring) if is_declared => ring.members.clear(),
         Figure::Sets(sets) if is_declared => sets.sets.iter_mut().for_each(|it| it.owner = None),

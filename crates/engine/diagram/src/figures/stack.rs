@@ -53,6 +53,16 @@ impl PanelPlaces {
         Self { places: Vec::new(), headroom: 0.0 }
     }
 
+    /// Frees the places from the first one whose panel has changed its priority.
+    pub(super) fn free_reranked(&mut self, panels: &[Panel]) {
+        let is_reranked = |place: &Place| {
+            panels.iter().any(|panel| panel.id == place.id && panel.priority != place.priority)
+        };
+        if let Some(first) = self.places.iter().position(is_reranked) {
+            self.places.truncate(first);
+        }
+    }
+
     /// Frees the places from the first one that a panel without a place outranks. Otherwise, a
     /// preferred panel that does not exist from the start would stay out of view.
     pub(super) fn promote(&mut self, panels: &[Panel]) {

@@ -137,7 +137,7 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
         tr!(run, "Votes for {candidate} in term {term}")
     };
     let panel = Panel::new("votes", title, Figure::Comparison(comparison))
-        .priority(PanelPriority::High)
+        .priority(PanelPriority::of_election(is_open))
         .past_unless(is_open)
         .key(Look::Solid(Tone::Leader), tr!(run, "✓ vote counted").to_owned())
         .note(tr!(run, "Voters compare last log entries: term, then index.").to_owned());

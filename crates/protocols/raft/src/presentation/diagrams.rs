@@ -1,6 +1,8 @@
 //! The list of diagrams, and those of each server's state.
 
-use quorate_core::diagrams::{DiagramSource, LeaseState, Look, Note, Panel, ReadNote, Tile, names};
+use quorate_core::diagrams::{
+    DiagramSource, LeaseState, Look, Note, Panel, PanelPriority, ReadNote, Tile, names,
+};
 use quorate_core::{Inspect, NodeSet, RuleFired, majority, tr};
 
 use super::{diagram_elections, diagram_logs, rules, view};
@@ -53,6 +55,7 @@ fn state(run: &DiagramSource<'_>) -> Panel {
         ])
     });
     Panel::new("state", tr!(run, "State machines").to_owned(), table)
+        .priority(PanelPriority::StateMachines)
 }
 
 /// The configuration that each server uses, if the membership varies.

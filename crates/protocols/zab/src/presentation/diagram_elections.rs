@@ -57,10 +57,12 @@ pub(super) fn election(run: &DiagramSource<'_>) -> Panel {
         Some(tiles)
     });
     let latest = run.latest(&|step| step.note.is::<Milestone>());
+    let mut servers = run.nodes().filter_map(|node| run.cluster::<Zab>().volatile(node));
+    let is_open = servers.any(|server| matches!(server.role, RoleState::Looking(_)));
     let rule = tr!(run, "The highest epoch, then zxid, then ID wins.").to_owned();
     Panel::new("election", tr!(run, "Latest votes").to_owned(), table)
         .note(rule)
-        .priority(PanelPriority::High)
+        .priority(PanelPriority::of_election(is_open))
         .narrate(run, Tone::Leader, latest)
 }
 

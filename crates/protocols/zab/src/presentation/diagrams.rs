@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, LogTail, LogWords, LoggedEntry, Look, Matrix,
-    Note, Panel, ReadNote, Step, Tile, log_panel, names,
+    Note, Panel, PanelPriority, ReadNote, Step, Tile, log_panel, names,
 };
 use quorate_core::text::format_duration;
 use quorate_core::{Argument, NodeId, Position, RuleFired, Tick, TimerKind, Tone, phrase, tr};
@@ -292,11 +292,9 @@ fn state(run: &DiagramSource<'_>) -> Panel {
         ])
     });
     let request = run.latest(&|step| step.note.is::<RequestNote>());
-    Panel::new("state", tr!(run, "State machines").to_owned(), table).narrate(
-        run,
-        Tone::Leader,
-        request,
-    )
+    Panel::new("state", tr!(run, "State machines").to_owned(), table)
+        .priority(PanelPriority::StateMachines)
+        .narrate(run, Tone::Leader, request)
 }
 
 fn timers(run: &DiagramSource<'_>) -> Panel {

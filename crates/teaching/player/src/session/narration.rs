@@ -8,7 +8,7 @@ use quorate_simulator::{Action, InFlightMessage, Packet};
 
 use super::{Session, grid_narration};
 use crate::guided::is_give_up;
-use crate::{Line, Narrative, Prominence};
+use crate::{Line, Narrative, Prominence, initial_scenario};
 
 impl Session {
     /// Returns `None` during a long seek, which would only be slowed down by narrating it.
@@ -64,6 +64,7 @@ impl Session {
 
     /// The results and rollbacks of the user's requests that accompany the headline: those that a
     /// skip, an action or a constant speed has left no time to read, or that explain the outcome.
+    /// A long list starts with a count of the earlier results, which omits no rollback.
     pub fn unread_results(&self) -> Vec<Line> {
         if self.uses_grid_view() {
             return Vec::new();
@@ -118,6 +119,16 @@ impl Session {
         let request = client.latest_scripted()?;
         let is_open = client.operation(request.id).is_none_or(|it| it.returned.is_none());
         (is_open || later_actions == 0).then_some(request)
+    }
+
+    /// True once a request has been sent that a new run would not have sent by itself.
+    pub fn has_sent_request(&self) -> bool {
+        let run = self.timeline.run();
+        let automatic = initial_scenario(self.opened_scenario.setup).actions;
+        run.actions()[..run.applied()].iter().any(|applied| {
+            matches!(applied.action, Action::Request { .. } | Action::RequestVia { .. })
+                && !automatic.contains(applied)
+        })
     }
 
     /// The styles of the messages in flight. In manual delivery, none is reduced to a dot.

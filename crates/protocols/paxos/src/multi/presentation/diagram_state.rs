@@ -1,6 +1,6 @@
 //! The diagrams of each server's state: its data, its configuration, its leases and its reads.
 
-use quorate_core::diagrams::{DiagramSource, Figure, LeaseState, Look, Panel, Tile};
+use quorate_core::diagrams::{DiagramSource, Figure, LeaseState, Look, Panel, PanelPriority, Tile};
 use quorate_core::{Inspect, NodeSet, Tone, tr};
 
 use super::rules;
@@ -18,11 +18,9 @@ pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
         ])
     });
     let snapshot = run.latest(&|step| super::diagrams::is_catch_up(&step.fired));
-    Panel::new("state", tr!(run, "State machines").to_owned(), table).narrate(
-        run,
-        Tone::Repair,
-        snapshot,
-    )
+    Panel::new("state", tr!(run, "State machines").to_owned(), table)
+        .priority(PanelPriority::StateMachines)
+        .narrate(run, Tone::Repair, snapshot)
 }
 
 /// The latest members that each server knows of, if the membership varies.

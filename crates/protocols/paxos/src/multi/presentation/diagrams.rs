@@ -111,6 +111,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let messages = messages.iter().map(|&(transit, _)| transit).collect();
     let proposer = proposer(run);
     let (promises, promised) = promises(run, proposer).unzip();
+    let is_electing = proposer.is_some_and(|proposer| !proposer.server.role.is_leader());
     let quorums = diagram_state::quorums(run);
     let overlap = promised
         .filter(|_| quorums.is_some())
@@ -119,7 +120,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         Some(phases(run, proposer).priority(PanelPriority::High)),
         Some(logs.note(note)),
         takeover(run, proposer),
-        promises.map(|it| it.priority(PanelPriority::High)),
+        promises.map(|panel| panel.priority(PanelPriority::of_election(is_electing))),
         diagram_state::configurations(run),
         quorums,
         overlap,
