@@ -54,6 +54,18 @@ fn back_restores_branches_and_undo_history_but_a_link_does_not() {
 }
 
 #[test]
+fn an_action_in_the_past_says_what_it_sets_aside() {
+    let page = open(IDLE_CLUSTER);
+    page.evaluate("return quorate.seek(1500).then(() => quorate.act('crash A'))");
+    page.evaluate("return quorate.seek(1400)");
+    page.click_node_menu_item("C", "Crash");
+    page.wait_for_text("1 later action was set aside. Undo to return.");
+    page.find("button", "Undo").click();
+    page.wait_for_action("crash A");
+    page.wait_until("no hint", "return !document.querySelector('.undo-hint')");
+}
+
+#[test]
 fn rejected_size_leaves_the_run_alone() {
     let page = open("raft n1\n500 end");
     let before = page.state();

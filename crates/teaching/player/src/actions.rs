@@ -83,6 +83,7 @@ impl Player {
         self.push_undo();
         let is_lesson = self.mode() == Mode::Lesson;
         self.first.choose(node, choice, is_lesson);
+        self.count_actions_set_aside();
         self.sync_lesson(Cause::UserAction);
         if self.is_blocked() {
             self.pause();
@@ -148,6 +149,7 @@ impl Player {
         for action in actions {
             self.act_once(side, action, cancels_write);
         }
+        self.count_actions_set_aside();
         self.sync_lesson(cause);
         if preempts_step {
             self.retrigger_step();

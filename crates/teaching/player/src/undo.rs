@@ -1,10 +1,10 @@
 //! Undo and redo, and leaving a lesson, which the user can also take back.
 
-use quorate_simulator::Timeline;
+use quorate_simulator::{ScheduledAction, Timeline};
 
-use crate::Player;
 use crate::lesson::{Cause, LessonState};
 use crate::mode::ModeState;
+use crate::{Player, initial_scenario};
 
 const UNDO_DEPTH_MAX: usize = 40;
 
@@ -12,6 +12,8 @@ const UNDO_DEPTH_MAX: usize = 40;
 struct Snapshot {
     timelines: Vec<Timeline>,
     lesson: Option<LessonState>,
+    /// The number of later actions that the action after this moment has dropped.
+    set_aside: usize,
 }
 
 /// The undo and redo stacks, with the most recent entry last.
@@ -54,6 +56,16 @@ impl Player {
         !self.history.redo.is_empty()
     }
 
+    /// The number of later actions that the user's latest action has left on the previous branch.
+    /// It is 0 after an undo or a redo.
+    #[must_use]
+    pub fn actions_set_aside(&self) -> usize {
+        match self.history.undo.last() {
+            Some(snapshot) if !self.can_redo() => snapshot.set_aside,
+            _ => 0,
+        }
+    }
+
     /// The number of the step at which the user left a lesson that can be resumed.
     #[must_use]
     pub fn suspended_step(&self) -> Option<usize> {
@@ -70,6 +82,25 @@ impl Player {
             undo.remove(0);
         }
         undo.push(snapshot);
+    }
+
+    /// Counts the later actions that the current undo step has dropped. Call this after its action.
+    pub(crate) fn count_actions_set_aside(&mut self) {
+        let Some(snapshot) = self.history.undo.last_mut() else { return };
+        let sessions = [&self.first].into_iter().chain(&self.second);
+        for (before, session) in snapshot.timelines.iter().zip(sessions) {
+            // An action also cancels what a new run would do by itself, which is no loss.
+            let automatic = initial_scenario(session.opened_scenario.setup).actions;
+            let kept = session.timeline.branch().actions();
+            let is_dropped = |later: &&ScheduledAction| {
+                let is_same = |other: &ScheduledAction| {
+                    other.at.tick == later.at.tick && other.action == later.action
+                };
+                !automatic.iter().chain(kept).any(is_same)
+            };
+            let later = &before.run().actions()[before.run().applied()..];
+            snapshot.set_aside = snapshot.set_aside.max(later.iter().filter(is_dropped).count());
+        }
     }
 
     /// Returns false if there is nothing to undo.
@@ -110,7 +141,7 @@ impl Player {
 
     fn snapshot(&self) -> Snapshot {
         let timelines = self.sessions().map(|it| it.timeline.checkpoint()).collect();
-        Snapshot { timelines, lesson: self.mode.lesson().cloned() }
+        Snapshot { timelines, lesson: self.mode.lesson().cloned(), set_aside: 0 }
     }
 
     fn restore(&mut self, snapshot: Snapshot) {
@@ -158,6 +189,23 @@ mod tests {
         assert!(!player.first.narration(false).is_empty());
         player.command(Command::Act(vec![crash(1)]));
         assert!(!player.can_redo(), "a new action should clear the redo stack");
+    }
+
+    #[test]
+    fn an_action_in_the_past_counts_the_actions_that_it_sets_aside() {
+        let mut player = new_run();
+        for (tick, node, expected) in
+            [(100_000, 0, 0), (200_000, 1, 0), (300_000, 2, 0), (150_000, 3, 2), (160_000, 4, 0)]
+        {
+            player.seek(tick);
+            player.command(Command::Act(vec![crash(node)]));
+            assert_eq!(player.actions_set_aside(), expected, "at {tick}");
+        }
+        player.command(Command::Undo);
+        assert_eq!(player.actions_set_aside(), 0);
+        player.command(Command::Undo);
+        player.seek(400_000);
+        assert_eq!(player.first.status(NodeId::new(2)), Status::Crashed, "the undo returns");
     }
 
     #[test]

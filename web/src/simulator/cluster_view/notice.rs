@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Timeout;
 use quorate_core::{Argument, phrase, text, tr};
-use quorate_player::{Command, PendingSeek, Player, Session, StallReason};
+use quorate_player::{Command, Mode, PendingSeek, Player, Session, StallReason};
 use yew::{Callback, Html, MouseEvent, component, hook, html, use_effect_with, use_state_eq};
 
 use crate::platform::browser::memory_used;
@@ -11,7 +11,7 @@ use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, Notice};
 use crate::widgets::{Icon, icon};
 
-/// How long a new run says how to return to the run that it replaced.
+/// How long a hint says how to return to a run or a branch that the user has replaced.
 const UNDO_HINT_MS: u32 = 8_000;
 
 /// Shows the active notifications above the cluster view.
@@ -79,32 +79,59 @@ pub(crate) fn NoticeBar() -> Html {
     }
 }
 
-/// Says how to get back the run that a control has just replaced, until the user's next action.
+/// Says how to get back what the user has just replaced, until the next action.
 #[hook]
 fn use_undo_hint(sim: &SimulatorContext) -> Html {
     let is_fresh = use_state_eq(|| false);
     let set_fresh = is_fresh.setter();
-    let has_replaced =
-        sim.is_free_play() && recent::before_restart(&sim.session).is_some() && !sim.can_redo();
-    use_effect_with(sim.session.clone(), move |_| {
-        set_fresh.set(has_replaced);
-        let timer = has_replaced.then(|| Timeout::new(UNDO_HINT_MS, move || set_fresh.set(false)));
+    let text = undo_hint(sim);
+    // Each action in the past adds a branch, so its hint appears even if the text is the same.
+    let branches = sim.session.read(|session| session.timeline().branches().len());
+    use_effect_with((sim.session.clone(), branches, text.is_some()), move |&(_, _, has_text)| {
+        set_fresh.set(has_text);
+        let timer = has_text.then(|| Timeout::new(UNDO_HINT_MS, move || set_fresh.set(false)));
         move || drop(timer)
     });
-    if !*is_fresh || !has_replaced {
-        return Html::default();
+    match text {
+        Some(text) if *is_fresh => html! { <p class="undo-hint">{ text }</p> },
+        _ => Html::default(),
     }
-    let count = sim.session.read(|session| session.world().setup().nodes);
-    let text = if sim.app.presentation.is_embedded() {
-        tr!(sim, "New run. To return, choose More, then Undo.").to_owned()
-    } else {
-        tr!(
+}
+
+fn undo_hint(sim: &SimulatorContext) -> Option<String> {
+    if !sim.is_free_play() || sim.can_redo() {
+        return None;
+    }
+    let is_embedded = sim.app.presentation.is_embedded();
+
+    if recent::before_restart(&sim.session).is_some() {
+        let count = sim.session.read(|session| session.world().setup().nodes);
+        return Some(if is_embedded {
+            tr!(sim, "New run. To return, choose More, then Undo.").to_owned()
+        } else {
+            tr!(
+                sim,
+                "New run with {count} node. Undo to return."
+                    | "New run with {count} nodes. Undo to return."
+            )
+        });
+    }
+
+    match sim.player(Player::actions_set_aside) {
+        0 => None,
+        // A figure has no Undo.
+        _ if sim.mode() == Mode::Figure => None,
+        count if is_embedded => Some(tr!(
             sim,
-            "New run with {count} node. Undo to return."
-                | "New run with {count} nodes. Undo to return."
-        )
-    };
-    html! { <p class="undo-hint">{ text }</p> }
+            "{count} later action was set aside. To return, choose More, then Undo."
+                | "{count} later actions were set aside. To return, choose More, then Undo."
+        )),
+        count => Some(tr!(
+            sim,
+            "{count} later action was set aside. Undo to return."
+                | "{count} later actions were set aside. Undo to return."
+        )),
+    }
 }
 
 /// Renders a dismissible warning.
