@@ -94,7 +94,7 @@ impl AnyMessage {
         self.0.view()
     }
 
-    /// The request whose value the message proposes. See [`Message::request`].
+    /// The request whose value the message carries. See [`Message::request`].
     #[must_use]
     pub fn request(&self) -> Option<RequestId> {
         self.0.request()

@@ -284,8 +284,8 @@ pub trait Message: Clone + StableHash + Debug + 'static {
     /// The message's label and fields, for display.
     fn view(&self) -> MessageView;
 
-    /// The request whose value the message proposes, in a protocol with a single decision. It
-    /// determines the message's color.
+    /// The request whose value the message carries. With a single decision, it determines the
+    /// message's color. In a ring, a request is not lost while such a message is in flight.
     fn request(&self) -> Option<RequestId> {
         None
     }

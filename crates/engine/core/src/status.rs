@@ -9,7 +9,7 @@
 //! or a fault voids it.
 
 use crate::text::{Argument, Phrase, Text};
-use crate::{Key, KeyValue, KindCode, NodeId, NodeSet, Operation, Tick};
+use crate::{Key, KeyValue, KindCode, NodeId, NodeSet, Operation, RequestId, Tick};
 
 /// The status of a set of nodes, in one of the shapes that protocols share.
 #[allow(clippy::large_enum_variant, reason = "a status is read at once, and never stored")]
@@ -228,7 +228,6 @@ pub struct TransactionStatus {
 }
 
 /// The status of a token ring's membership and delivery.
-#[derive(Clone, Debug)]
 pub struct RingStatus {
     /// The number of nodes that have not left.
     pub members: usize,
@@ -242,6 +241,22 @@ pub struct RingStatus {
     pub has_diverged: bool,
     /// The applied data, if it is the same on every node in the set.
     pub store: Option<KeyValue>,
+    /// The requests that a node in the set has queued or received, and has not delivered.
+    pub held: Vec<RequestId>,
+    /// Looks up a request in the history of all rings. The answer is `None` if no node has ever
+    /// delivered it.
+    pub deliveries: Box<dyn Fn(RequestId) -> Option<Deliveries>>,
+}
+
+/// The deliveries of a request in the ring that ordered it. No later fault undoes one.
+#[derive(Clone, Copy, Debug)]
+pub struct Deliveries {
+    /// The ring's name.
+    pub ring: Argument,
+    /// The ring's members, except those that have crashed without delivering the request.
+    pub members: NodeSet,
+    /// The number of members that have delivered it.
+    pub count: usize,
 }
 
 /// How far one update has spread.
@@ -254,10 +269,12 @@ pub struct Reach {
 }
 
 /// The status of the spread of updates. The outcome, the narration and the panels all quote it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct DisseminationStatus {
     /// The number of nodes that have not left.
     pub members: usize,
+    /// For each item, the newest update that any member has.
+    pub newest: Vec<Reach>,
     /// The latest write, unless no member has it, or another write has superseded it.
     pub latest: Option<Reach>,
     /// The latest write that any node has accepted, if no member has it or a newer version.
@@ -265,8 +282,6 @@ pub struct DisseminationStatus {
     /// An update that some member lacks, which is the latest write if possible. `None` if all
     /// members have the same data.
     pub missing: Option<Reach>,
-    /// True if any member stores an item.
-    pub has_data: bool,
     /// True if a member will still send an update to a member that lacks it.
     pub is_spreading: bool,
     /// The headline for an update that stops spreading too early, if the protocol accepts that even

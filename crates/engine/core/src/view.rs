@@ -138,6 +138,8 @@ pub enum Fact {
     },
     /// A text about the last cell of the last [`CellRow`], in the style of that cell.
     Entry(Text),
+    /// A text about the requests that the node has yet to deliver, and the last of them.
+    Undelivered(Text, RequestId),
     /// A promise to a proposer, in the color of that node's [`NodeView::request`].
     Promise(Text, NodeId),
     /// The node's data, which is stale if another node has a later [`NodeView::epoch`].

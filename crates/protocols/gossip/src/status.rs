@@ -31,10 +31,10 @@ where
     });
     let mut status = DisseminationStatus {
         members: members.len(),
+        newest: Vec::new(),
         latest: None,
         lost: lost.map(|(.., update)| update),
         missing: None,
-        has_data: !newest.is_empty(),
         is_spreading: false,
         residue: None,
         carriers: &[],
@@ -47,6 +47,7 @@ where
             None => is_deletion,
         };
         let reach = Reach { update, holders: members.iter().filter(has_it).count() };
+        status.newest.push(reach);
         let is_latest = latest == Some((item, version, update));
         if is_latest {
             status.latest = Some(reach);

@@ -65,11 +65,11 @@ impl Protocol for Totem {
     }
 
     fn status(
-        _: &Self::Monitor,
+        monitor: &Self::Monitor,
         cluster: &Cluster<'_, Self>,
         nodes: &[NodeId],
     ) -> Option<ProtocolStatus> {
-        Some(ProtocolStatus::Ring(crate::status::status(cluster, nodes)))
+        Some(ProtocolStatus::Ring(crate::status::status(monitor, cluster, nodes)))
     }
 
     fn visit_holdings(

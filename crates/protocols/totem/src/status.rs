@@ -1,14 +1,21 @@
 //! Whether a set of processors has formed its ring, and has delivered its messages.
 
-use quorate_core::status::{RingStatus, common_store};
-use quorate_core::{Cluster, NodeId};
+use quorate_core::status::{Deliveries, RingStatus, common_store};
+use quorate_core::{Cluster, NodeId, RequestId};
 
+use crate::checks::monitor::{Configuration, MessageId, Monitor};
 use crate::message::RingId;
 use crate::{Phase, Totem};
 
-pub(crate) fn status(cluster: &Cluster<'_, Totem>, nodes: &[NodeId]) -> RingStatus {
+pub(crate) fn status(
+    monitor: &Monitor,
+    cluster: &Cluster<'_, Totem>,
+    nodes: &[NodeId],
+) -> RingStatus {
     let processors = nodes.iter().filter_map(|node| cluster.volatile(*node));
     let store = common_store(processors.clone().map(|processor| &processor.application.store));
+    let held = processors.clone().flat_map(|processor| held(processor, monitor)).collect();
+    let configurations = Vec::from_iter(monitor.configurations.values().cloned());
     let processors: Vec<&Totem> = processors.filter(|it| !it.has_left).collect();
     let mut status = RingStatus {
         members: processors.len(),
@@ -17,6 +24,8 @@ pub(crate) fn status(cluster: &Cluster<'_, Totem>, nodes: &[NodeId]) -> RingStat
         undelivered: processors.iter().map(|it| it.send_queue.len()).sum(),
         has_diverged: false,
         store,
+        held,
+        deliveries: Box::new(move |request| deliveries(&configurations, request)),
     };
     for representative in processors.iter().filter(|it| it.ring.id.representative == it.me) {
         let ring = &representative.ring;
@@ -34,6 +43,38 @@ pub(crate) fn status(cluster: &Cluster<'_, Totem>, nodes: &[NodeId]) -> RingStat
             members().any(|member| earlier_messages(member).ne(earlier_messages(representative)));
     }
     status
+}
+
+/// The requests that a processor has not yet handed to the application.
+fn held(processor: &Totem, monitor: &Monitor) -> Vec<RequestId> {
+    let commands = processor.undelivered_commands();
+    let mut requests = Vec::from_iter(commands.iter().map(|command| command.id));
+
+    // A delivery takes effect only after the disk write that precedes it.
+    for message in processor.log.iter().rev() {
+        let record = monitor.message_record(MessageId::from_message(message));
+        if record.is_some_and(|record| record.delivered_by.contains(processor.me)) {
+            break;
+        }
+        requests.push(message.command.id);
+    }
+    requests
+}
+
+/// Searches from the latest message, because callers ask about recent requests.
+fn deliveries(configurations: &[Configuration], request: RequestId) -> Option<Deliveries> {
+    for Configuration { members, failed, messages, .. } in configurations.iter().rev() {
+        for record in messages.iter().rev().flatten() {
+            if record.regular.command.id == request && !record.delivered_by.is_empty() {
+                return Some(Deliveries {
+                    ring: record.regular.ring.into(),
+                    members: members.difference(*failed).union(record.delivered_by),
+                    count: record.delivered_by.len(),
+                });
+            }
+        }
+    }
+    None
 }
 
 /// The messages of earlier rings that a processor has delivered since it started. Totem does not

@@ -172,7 +172,9 @@ fn is_idle(run: &Run) -> bool {
 
 /// True if the outcome reports a lost write, and the members agree on what remains.
 fn has_lost_a_write(run: &Run) -> bool {
-    sentence(run).starts_with("No running node has") && members_agree(run.world())
+    let headline = outcome(run).headline;
+    (headline.starts_with("No running node has") || headline.ends_with(" is lost."))
+        && members_agree(run.world())
 }
 
 /// True if a settled run stays so, and does what its sentence promises.
@@ -473,6 +475,8 @@ fn a_healed_run_ends_settled_for_any_seed() {
                 matches!(action.action, Action::Crash(_) | Action::AdminCommand { .. })
             };
             may_differ |= trial.actions.iter().any(resets) && has_lost_a_write(&run);
+            // Totem's clients never resend, so the network can lose a write too.
+            may_differ |= protocol.meta().id == "totem" && has_lost_a_write(&run);
             failures.check(kind(&run) == OutcomeKind::Settled || may_differ, || {
                 let actions = run.actions().to_vec();
                 let scenario = Scenario { actions, ..Scenario::new(trial.setup) };

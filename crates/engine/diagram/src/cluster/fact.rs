@@ -63,6 +63,11 @@ impl NodeFact {
             Fact::Tally(text) => Chip::new(text.render(language), Tone::Request),
             Fact::Promise(text, _) => Chip::new(text.render(language), Tone::Neutral),
             Fact::Entry(text) => entry(text.render(language), view, options),
+            Fact::Undelivered(text, request) => {
+                let is_own = options.request.is_some_and(|own| own.id == request);
+                let color = if is_own { class::OWN } else { class::epoch(0) };
+                Chip::value(text.render(language), false, Some(color))
+            }
             Fact::Inferred if let Some(position) = end_of_log(view) => {
                 entry(tr!(language, "has {position}"), view, options)
             }

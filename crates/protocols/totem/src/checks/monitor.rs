@@ -186,7 +186,7 @@ pub(crate) struct MessageId {
 }
 
 impl MessageId {
-    fn from_message(regular: &RegularMessage) -> Self {
+    pub(crate) fn from_message(regular: &RegularMessage) -> Self {
         Self { ring: regular.ring.code(), seq: regular.seq }
     }
 }

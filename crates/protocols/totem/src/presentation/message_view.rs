@@ -1,6 +1,6 @@
 //! The kind and label of each message.
 
-use quorate_core::{KindCode, MessageView, phrase};
+use quorate_core::{KindCode, MessageView, RequestId, phrase};
 
 use crate::message::Message;
 use crate::presentation::view;
@@ -27,6 +27,15 @@ impl quorate_core::Message for Message {
             Self::Join { .. } => kind::JOIN,
             Self::Commit(_) => kind::COMMIT,
             Self::Announce(_) => kind::ANNOUNCE,
+        }
+    }
+
+    fn request(&self) -> Option<RequestId> {
+        match self {
+            Self::Regular(regular) | Self::Recovered { original: regular, .. } => {
+                Some(regular.command.id)
+            }
+            Self::Token(_) | Self::Join { .. } | Self::Commit(_) | Self::Announce(_) => None,
         }
     }
 }

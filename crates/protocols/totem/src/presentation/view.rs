@@ -2,9 +2,9 @@
 
 use quorate_core::diagrams::Note;
 use quorate_core::{
-    Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Fact, Field, Inspect, MessageView,
-    Meter, NodeGroup, NodeId, NodeSet, NodeView, Parameters, Position, Relation, RingMember, Role,
-    Row, RuleFired, Shape, Summary, Table, Tone, Value, phrase, text,
+    Argument, Cell, CellEquality, CellRow, Command, ENTRIES_SHOWN_MAX, Fact, Field, Inspect,
+    MessageView, Meter, NodeGroup, NodeId, NodeSet, NodeView, Operation, Parameters, Position,
+    Relation, RingMember, Role, Row, RuleFired, Shape, Summary, Table, Tone, Value, phrase, text,
 };
 
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
@@ -93,6 +93,7 @@ impl Inspect<Disk> for Totem {
         view.cell_caption = Some(phrase!("messages by sequence number"));
         view.cell_rows = vec![message_row(self)];
         view.fact = match self.phase {
+            _ if let Some(fact) = undelivered_writes(self) => fact,
             Phase::Gather { agreed } => missing_joins(self.proposed_members(), agreed),
             _ => fact(&view.cell_rows[0]),
         };
@@ -124,6 +125,18 @@ impl Inspect<Disk> for Totem {
         view.ring = Some(RingMember { successor: None, is_installed: false, tokens: &[] });
         view
     }
+}
+
+/// No client waits for a write, so only its processor can show that it is unfinished.
+fn undelivered_writes(node: &Totem) -> Option<Fact> {
+    let mut writes = node.undelivered_commands();
+    writes.retain(|command| !matches!(command.operation, Operation::Get { .. }));
+    let Command { id, operation } = *writes.last()?;
+    let text = match writes.len() {
+        1 => text!("holds {operation}"),
+        count => text!("holds {count} write" | "holds {count} writes"),
+    };
+    Some(Fact::Undelivered(text, id))
 }
 
 /// Names the processors whose matching Join has not arrived, because they hold up the new ring.

@@ -1,8 +1,8 @@
 //! The constructor and queries for the state of a processor.
 
-use quorate_core::{NodeId, NodeSet, SharedVec, Unhashed};
+use quorate_core::{Command, NodeId, NodeSet, SharedVec, Unhashed};
 
-use crate::message::RingId;
+use crate::message::{Content, RingId};
 use crate::state::ring::Ring;
 use crate::state::{Phase, Totem};
 
@@ -55,6 +55,34 @@ impl Totem {
     pub(crate) const fn ring_of_held_token(&mut self) -> &mut Ring {
         self.active_ring()
             .expect("a processor holds the token only while operational or recovering")
+    }
+
+    /// Returns the commands that this processor has received or queued, and has not delivered.
+    pub(crate) fn undelivered_commands(&self) -> Vec<Command> {
+        let ring = &self.ring;
+        let mut commands = Vec::new();
+        for (seq, content) in ring.messages() {
+            // Once a ring is installed, its recovered messages only fill sequence numbers.
+            if let Content::New(regular) = content
+                && seq > ring.delivered_seq
+            {
+                commands.push(regular.command);
+            }
+        }
+
+        // Until then, the new ring may have the only copy of a message.
+        if let Phase::Recovery(recovery) = &self.phase {
+            for (_, Content::New(regular) | Content::Recovered(regular)) in recovery.ring.messages()
+            {
+                let is_delivered = regular.ring == ring.id && regular.seq <= ring.delivered_seq;
+                if !is_delivered && !commands.contains(&regular.command) {
+                    commands.push(regular.command);
+                }
+            }
+        }
+
+        commands.extend(self.send_queue.iter().map(|queued| queued.command));
+        commands
     }
 
     /// Returns the proposed members of the next ring: `proc_set` minus `fail_set`.

@@ -103,6 +103,10 @@ impl Beat {
         self.members.iter().map(|member| &member.sentence)
     }
 
+    pub(super) fn is_rollback(&self) -> bool {
+        self.sentence.kind == Kind::Discard
+    }
+
     /// The time to read the beat, whose sentence is shown as `text`.
     pub(super) fn reading_ms(&self, text: Text, language: Language) -> f64 {
         if self.sentence.kind == Kind::Completion {

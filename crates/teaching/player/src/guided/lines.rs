@@ -1,15 +1,20 @@
 //! Chooses the lines on screen, and keeps the results that the user had no time to read.
 
-use quorate_core::{PooledString, RequestId, Text, Tick, text};
-use quorate_simulator::Timeline;
+use quorate_core::status::ProtocolStatus;
+use quorate_core::{Language, PooledString, RequestId, Text, Tick, text};
+use quorate_simulator::{Timeline, World};
 
 use super::beats::{Beat, Line};
 use super::log::Owner;
 use super::narrative::Narrative;
 use super::sentence::{Kind, Sentence};
+use crate::outcome::{is_lost, lost_latest_write};
 use crate::skip::Skipped;
+use crate::{ClusterOutcome, OutcomeKind};
 
 const VISIBLE_LINES: usize = 3;
+/// A longer list of results would cover the nodes.
+const LATEST_RESULTS: usize = 3;
 
 /// The place to which the user has skipped.
 #[derive(Clone, Copy)]
@@ -77,11 +82,7 @@ impl Narrative {
 
         // The guided pace has left time to read each result, but a rollback explains the outcome.
         let is_needed = |beat: &Beat| {
-            if self.is_guided() {
-                beat.sentence.kind == Kind::Discard
-            } else {
-                beat.sentence.is_result()
-            }
+            if self.is_guided() { beat.is_rollback() } else { beat.sentence.is_result() }
         };
         if last.sentence.kind != Kind::Intervention
             && let Some(action) =
@@ -99,10 +100,7 @@ impl Narrative {
     fn recall_counts(&mut self, timeline: &Timeline) {
         let world = timeline.world();
         let mut requests = self.requests.active_after(self.counts.events, world);
-        requests.retain(|id| {
-            let request = world.client(id.client).and_then(|client| client.operation(*id));
-            request.is_some_and(|request| request.invoked >= self.opened_at)
-        });
+        requests.retain(|id| self.is_users_own(*id, world));
         self.counts = Counts { requests, events: world.events() };
     }
 
@@ -160,8 +158,9 @@ impl Narrative {
             } else if let Owner::User(request) = owner
                 && !is_current_round
                 && later.iter().all(|beat| beat.sentence.owner != owner)
+                && !may_have_receded(later, world)
             {
-                line.badges.extend(self.requests.reach(request, world));
+                line.badges.extend(self.requests.fate(request, world));
             }
             lines.insert(0, line);
         }
@@ -184,23 +183,88 @@ impl Narrative {
         !self.unread.is_empty() && self.latest_event(timeline) <= self.unread.end
     }
 
-    pub(super) fn unread_beats(&self, timeline: &Timeline) -> impl Iterator<Item = &Beat> {
+    fn unread_beats(&self, timeline: &Timeline) -> impl Iterator<Item = &Beat> {
         let beats = if self.shows_unread(timeline) { self.shown_beats(timeline) } else { &[] };
         beats
             .iter()
             .filter(|it| it.sentence.is_result() && self.unread.contains(&it.sentence.event))
     }
 
+    /// The time to read the unread results that are listed.
+    pub(super) fn unread_results_ms(&self, timeline: &Timeline, language: Language) -> f64 {
+        let beats = self.unread_beats(timeline).map(|beat| (beat, beat.is_rollback()));
+        let (_, listed) = abridge(beats.collect());
+        listed.iter().map(|beat| beat.reading_ms(beat.sentence.text, language)).sum()
+    }
+
     /// See [`Session::unread_results`](crate::Session::unread_results).
     pub(crate) fn unread_results(&self, timeline: &Timeline) -> Vec<Line> {
         let world = timeline.world();
-        let mut lines =
-            Vec::from_iter(self.unread_beats(timeline).map(|it| it.line(world.events())));
-        if self.shows_counts(timeline) {
-            let counts =
-                self.counts.requests.iter().filter_map(|id| self.requests.reach(*id, world));
-            lines.extend(counts.map(|count| Line::new(self.counts.events, count, "")));
+        let beats = self.unread_beats(timeline);
+        let mut results =
+            Vec::from_iter(beats.map(|beat| (beat.line(world.events()), beat.is_rollback())));
+        for id in self.listed_writes(timeline) {
+            if let Some(fate) = self.requests.fate(id, world) {
+                results.push((Line::new(self.counts.events, fate, ""), is_lost(id, world)));
+            }
+        }
+
+        let (count, mut lines) = abridge(results);
+        if count > 0 {
+            let text = text!("{count} earlier result" | "{count} earlier results");
+            lines.insert(0, Line::new(0, text, ""));
         }
         lines
     }
+
+    /// The writes without a response whose fate accompanies the headline, unless that states it.
+    fn listed_writes(&self, timeline: &Timeline) -> Vec<RequestId> {
+        let world = timeline.world();
+        if self.shows_counts(timeline) {
+            let mut writes = self.counts.requests.clone();
+            if let Some(lost) = lost_latest_write(world)
+                && ClusterOutcome::new(world, Language::English).kind == OutcomeKind::Neutral
+            {
+                writes.retain(|id| *id != lost.id);
+            }
+            return writes;
+        }
+
+        // A lost write has left the picture, so it cannot wait for the outcome.
+        let headline = self.latest_beat(timeline).filter(|beat| !self.is_past(beat, world));
+        let latest = headline.map(|beat| beat.sentence.owner);
+        let mut writes = self.requests.lost_after(self.counts.events, world);
+        writes.retain(|id| latest != Some(Owner::User(*id)) && self.is_users_own(*id, world));
+        writes
+    }
+
+    /// False for a request that was sent before the run was opened.
+    fn is_users_own(&self, id: RequestId, world: &World) -> bool {
+        let request = world.client(id.client).and_then(|client| client.operation(id));
+        request.is_some_and(|request| request.invoked >= self.opened_at)
+    }
+}
+
+/// True if a fault among the `later` beats may have lowered the count of a gossip update, which
+/// would then contradict a sentence about its spread.
+fn may_have_receded(later: &[Beat], world: &World) -> bool {
+    later.iter().any(|beat| beat.sentence.is_fault())
+        && matches!(world.status(&world.running_nodes()), Some(ProtocolStatus::Dissemination(_)))
+}
+
+/// Shortens a list of results to the latest few, and those that are flagged as a rollback or a
+/// loss. Returns the number of omitted results, and the others.
+fn abridge<T>(results: Vec<(T, bool)>) -> (usize, Vec<T>) {
+    let earlier = results.len().saturating_sub(LATEST_RESULTS);
+    let omitted = results[..earlier].iter().filter(|(_, is_essential)| !is_essential).count();
+
+    // A count takes as much room as one result.
+    let omitted = if omitted > 1 { omitted } else { 0 };
+    let mut listed = Vec::new();
+    for (index, (result, is_essential)) in results.into_iter().enumerate() {
+        if omitted == 0 || index >= earlier || is_essential {
+            listed.push(result);
+        }
+    }
+    (omitted, listed)
 }

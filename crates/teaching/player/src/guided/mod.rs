@@ -166,9 +166,7 @@ impl Guide {
         };
         // After a skip, the unread results stay with the outcome. After an action, they do not.
         if beat.is_some_and(|beat| beat.sentence.event == track.narrative.unread.end) {
-            for result in track.narrative.unread_beats(track.timeline) {
-                self.unread_ms += result.reading_ms(result.sentence.text, self.language);
-            }
+            self.unread_ms += track.narrative.unread_results_ms(track.timeline, self.language);
         }
         self.leg = None;
     }

@@ -1,15 +1,16 @@
 //! Follows each of the user's requests to its result.
 
-use quorate_core::status::ProtocolStatus;
+use quorate_core::status::{Deliveries, DisseminationStatus, ProtocolStatus, RingStatus};
 use quorate_core::{
-    Argument, Command, CompactSort, Holding, Mark, NodeId, Operation, OperationResult, Outcome,
-    RequestId, Rounds, Service, Text, text,
+    Argument, Command, CompactSort, Mark, NodeId, Operation, OperationResult, Outcome, RequestId,
+    Rounds, Service, Text, text,
 };
 use quorate_simulator::{Event, EventKind, Lost, Packet, World};
 
 use super::beats::Beats;
 use super::log::{Entry, EventLog, Owner, Prominence};
 use super::sentence::{Kind, Sentence, is_give_up, sent_request, user_command, user_operation};
+use crate::outcome::is_lost;
 
 /// Something that has happened to a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,8 +22,8 @@ enum Step {
     Lost,
     /// The client has timed out, and sent it again.
     Resent,
-    /// This node has applied or delivered it.
-    Applied(NodeId),
+    /// A node has applied or delivered it.
+    Applied,
     Abandoned,
 }
 
@@ -30,6 +31,13 @@ struct Record {
     event: u64,
     command: Command,
     step: Step,
+}
+
+impl Record {
+    /// The update that gossip has stored at this step.
+    const fn stored(&self) -> Option<Operation> {
+        if let Step::Received { stored } = self.step { stored } else { None }
+    }
 }
 
 /// The steps of the user's requests, in order.
@@ -72,9 +80,7 @@ impl Requests {
             {
                 sentences.extend(late_effect(command).map(|text| result(command, text)));
             }
-            if let Some(node) = event.location {
-                self.record(event, command, Step::Applied(node));
-            }
+            self.record(event, command, Step::Applied);
         }
 
         if let Some(response) = self.response(event, entry, beats, world) {
@@ -96,7 +102,7 @@ impl Requests {
         world: &World,
     ) {
         for Command { id, operation } in user_deliveries(event, world) {
-            let mut deliveries = self.steps(id).filter(|it| matches!(it.step, Step::Applied(_)));
+            let mut deliveries = self.steps(id).filter(|it| it.step == Step::Applied);
             let is_first = deliveries.all(|record| record.event == event.number);
             let latest = || {
                 beats.memory().take_while(|(index, beat)| {
@@ -145,7 +151,7 @@ impl Requests {
     }
 
     fn is_applied(&self, id: RequestId) -> bool {
-        self.steps(id).any(|record| matches!(record.step, Step::Applied(_)))
+        self.steps(id).any(|record| record.step == Step::Applied)
     }
 
     /// The event of the client's latest resend, if any.
@@ -218,48 +224,81 @@ impl Requests {
         }
     }
 
-    /// The result of a write in a protocol that sends no response: how many running nodes have it.
-    /// Returns `None` while the request is in flight.
-    pub(super) fn reach(&self, id: RequestId, world: &World) -> Option<Text> {
+    /// The result of a write in a protocol that sends no response: how far it has come, or why it
+    /// will go no further. Returns `None` while the request is in flight.
+    pub(super) fn fate(&self, id: RequestId, world: &World) -> Option<Text> {
         if world.setup().protocol.meta().service != Service::FireAndForget {
             return None;
         }
-        let past = || self.steps(id).filter(|record| record.event <= world.events());
-        let first = past().next()?;
-        let (update, is_stored) = match first.step {
-            Step::Received { stored: Some(update) } => (update, true),
-            _ => (first.command.operation, false),
-        };
-        let holds = |node: &&NodeId| {
-            let mut holds = false;
-            world.visit_holdings(**node, &mut |operation, holding| {
-                holds |= (operation, holding) == (update, Holding::Committed);
-            });
-            holds
-        };
-        let running = world.running_nodes();
-        if running.is_empty() && world.setup().protocol.source().is_none() {
-            return Some(text!("no running node has {update}"));
+        let first = self.steps(id).next().filter(|record| record.event <= world.events())?;
+        let update = first.stored().unwrap_or(first.command.operation);
+        if matches!(update, Operation::Get { .. }) {
+            return None;
         }
-        let holders = running.iter().filter(holds);
-        let (count, total) = match world.status(&running)? {
-            _ if matches!(update, Operation::Get { .. }) => return None,
-            // An earlier request may have had the same operation.
-            ProtocolStatus::Ring(_) => {
-                let has_delivered = |node| past().any(|record| record.step == Step::Applied(node));
-                let count = holders.filter(|node| has_delivered(**node)).count();
-                return Some(text!("{count} of {total} delivered {update}", total = running.len()));
+
+        // Gossip counts what running nodes have now, but a ring's deliveries outlast its nodes.
+        let running = world.running_nodes();
+        let nodes = if running.is_empty() { &[NodeId::new(0)] } else { &running[..] };
+        match world.status(nodes)? {
+            ProtocolStatus::Ring(ring) => Some(delivery_text(first.command, &ring, world)),
+            _ if running.is_empty() => Some(text!("no running node has {update}")),
+            ProtocolStatus::Dissemination(status) => {
+                let newest = status.newest.iter().find(|newest| newest.update == update);
+                Some(match newest {
+                    Some(newest) => count_text(update, newest.holders, status.members),
+                    None if self.is_superseded(first, &status, world) => {
+                        text!("{update} is superseded")
+                    }
+                    None => count_text(update, 0, status.members),
+                })
             }
-            ProtocolStatus::Dissemination(status) => match (status.latest, holders.count()) {
-                (Some(latest), _) if latest.update == update => (latest.holders, status.members),
-                (Some(latest), 0) if is_stored && latest.update.key() == update.key() => {
-                    return Some(text!("{update} is superseded"));
-                }
-                (_, count) => (count, running.len()),
-            },
-            _ => return None,
+            _ => None,
+        }
+    }
+
+    /// For a write that is not the newest of its key, tells whether it was overwritten. Otherwise,
+    /// it has not reached any running node.
+    fn is_superseded(&self, receipt: &Record, status: &DisseminationStatus, world: &World) -> bool {
+        let Some(update) = receipt.stored() else { return false };
+        let is_earlier = |other: Operation| {
+            let mut past = self.0.iter().filter(|record| record.event <= world.events());
+            let latest = past.rfind(|record| record.stored() == Some(other));
+            latest.is_some_and(|record| record.event < receipt.event)
         };
-        Some(count_text(update, count, total))
+        let mut newest = status.newest.iter().map(|newest| newest.update);
+        if newest.any(|other| other.key() == update.key() && !is_earlier(other)) {
+            return true;
+        }
+
+        // With skewed clocks, an earlier write can win.
+        let mut is_held = false;
+        for node in world.running_nodes() {
+            world.visit_holdings(node, &mut |operation, _| is_held |= operation == update);
+        }
+        is_held
+    }
+
+    /// The writes that were sent after event `start`, and that a ring has lost.
+    pub(super) fn lost_after(&self, start: u64, world: &World) -> Vec<RequestId> {
+        if world.setup().protocol.meta().service != Service::FireAndForget {
+            return Vec::new();
+        }
+        let mut undelivered = Vec::new();
+        for &Record { event, command, step } in &self.0 {
+            if (start + 1..=world.events()).contains(&event) {
+                undelivered.retain(|id| *id != command.id);
+                if step != Step::Applied {
+                    undelivered.push(command.id);
+                }
+            }
+        }
+        if undelivered.is_empty()
+            || !matches!(world.status(&[NodeId::new(0)]), Some(ProtocolStatus::Ring(_)))
+        {
+            return Vec::new();
+        }
+        undelivered.retain(|id| is_lost(*id, world));
+        undelivered
     }
 
     /// The requests to which something has happened after event `start`, except for a write that
@@ -280,7 +319,7 @@ impl Requests {
         }
         // The order of delivery explains the final value.
         requests.compact_sort_by_key(|id| {
-            self.0.iter().position(|it| it.command.id == *id && matches!(it.step, Step::Applied(_)))
+            self.0.iter().position(|it| it.command.id == *id && it.step == Step::Applied)
         });
         requests
     }
@@ -288,6 +327,23 @@ impl Requests {
     /// Keeps only the first `events` events.
     pub(super) fn truncate(&mut self, events: u64) {
         while self.0.pop_if(|record| record.event > events).is_some() {}
+    }
+}
+
+/// Says how many members of its ring have delivered a write.
+fn delivery_text(write: Command, status: &RingStatus, world: &World) -> Text {
+    let update = write.operation;
+    let Some(Deliveries { ring, members, count }) = (status.deliveries)(write.id) else {
+        if is_lost(write.id, world) {
+            return text!("{update} is lost");
+        }
+        return text!("{update} is not yet delivered");
+    };
+    let total = members.len();
+    if world.running_nodes().iter().all(|node| members.contains(*node)) {
+        text!("{count} of {total} delivered {update}")
+    } else {
+        text!("{count} of {total} delivered {update} in ring {ring}")
     }
 }
 

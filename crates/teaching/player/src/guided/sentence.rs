@@ -201,6 +201,11 @@ impl Sentence {
         self.kind == Kind::Intervention && !self.is_later_request
     }
 
+    /// True for an intervention other than a request, such as a crash or a repair.
+    pub(super) fn is_fault(&self) -> bool {
+        self.kind == Kind::Intervention && self.request.is_none()
+    }
+
     /// True if a client sends or resends the user's request.
     pub(super) const fn is_attempt(&self) -> bool {
         self.request.is_some() || matches!(self.kind, Kind::Dequeue | Kind::Retry)

@@ -46,7 +46,7 @@ impl Beats {
     /// The event of the latest intervention other than a request, or 0.
     fn latest_fault(&self) -> u64 {
         let mut sentences = self.memory().map(|(_, beat)| &beat.sentence);
-        let fault = sentences.find(|it| it.kind == Kind::Intervention && it.request.is_none());
+        let fault = sentences.find(|sentence| sentence.is_fault());
         fault.map_or(0, |sentence| sentence.event)
     }
 

@@ -130,7 +130,7 @@ impl Observer<'_> {
                 "{count} of {total} running nodes has {write}."
                     | "{count} of {total} running nodes have {write}."
             ),
-            None if all.has_data => text!("All running nodes have the same data."),
+            None if !all.newest.is_empty() => text!("All running nodes have the same data."),
             None => text!("No running node has any data."),
         }
     }

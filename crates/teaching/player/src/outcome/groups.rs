@@ -4,7 +4,7 @@ use quorate_core::status::{ProtocolStatus, RingStatus};
 use quorate_core::{Argument, text, tr};
 use quorate_simulator::{Packet, Promise};
 
-use super::{ClusterOutcome, Goal, Observer, sides};
+use super::{ClusterOutcome, Goal, Observer, OutcomeKind, lost_latest_write, sides};
 
 impl Observer<'_> {
     pub(super) fn rings(&self) -> ClusterOutcome {
@@ -54,7 +54,17 @@ impl Observer<'_> {
                 tr!(language, "Some members lack messages that others delivered in earlier rings.");
             fact = self.join(&fact, difference);
         }
-        self.settled(Goal::new(Promise::Progress, tr!(language, "Settled."), fact))
+        let mut outcome =
+            self.settled(Goal::new(Promise::Progress, tr!(language, "Settled."), fact));
+
+        // A ring that has nothing left to deliver is no success if the write is gone.
+        if outcome.kind == OutcomeKind::Settled
+            && let Some(write) = lost_latest_write(self.world)
+        {
+            outcome.kind = OutcomeKind::Neutral;
+            outcome.headline = tr!(language, "{write} is lost.", write = write.operation);
+        }
+        outcome
     }
 
     pub(super) fn election(&self) -> ClusterOutcome {

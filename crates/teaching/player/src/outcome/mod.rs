@@ -17,7 +17,7 @@ use quorate_core::status::{Ability, ProtocolStatus, Shortfall};
 use quorate_core::{Language, NodeId, Status, Text, text, tr};
 use quorate_simulator::{Action, Caveat, DiskMode, Group, Promise, PropertyStatus, World};
 
-pub(crate) use requests::is_open;
+pub(crate) use requests::{is_lost, is_open, lost_latest_write};
 
 /// The category of an outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,8 +1,10 @@
 //! What an outcome says about the user's requests.
 
 use quorate_core::status::ProtocolStatus;
-use quorate_core::{KeyValue, Language, Operation, OperationResult, Outcome, tr};
-use quorate_simulator::{ClientOperation, World};
+use quorate_core::{
+    Command, KeyValue, Language, NodeId, Operation, OperationResult, Outcome, RequestId, tr,
+};
+use quorate_simulator::{Client, ClientOperation, Packet, World};
 
 use super::{ClusterOutcome, Observer, OutcomeKind};
 
@@ -20,6 +22,30 @@ pub(crate) fn is_open(world: &World) -> bool {
         }
         OutcomeKind::Settled | OutcomeKind::NoGuarantee | OutcomeKind::Neutral => false,
     }
+}
+
+/// True if a ring can never deliver a request that was sent: no node has delivered it, and no node
+/// or message holds it.
+pub(crate) fn is_lost(request: RequestId, world: &World) -> bool {
+    // A paused node keeps what it holds.
+    let nodes = Vec::from_iter((0..world.processes().len() as u16).map(NodeId::new));
+    let Some(ProtocolStatus::Ring(ring)) = world.status(&nodes) else { return false };
+    let is_in_flight = world.in_flight().any(|message| match &message.packet {
+        Packet::Request(sent) => sent.command.id == request,
+        Packet::Message(message) => message.request() == Some(request),
+        Packet::Reply(_) => false,
+    });
+    !is_in_flight && !ring.held.contains(&request) && (ring.deliveries)(request).is_none()
+}
+
+/// The latest write of any client, if a ring has lost it.
+pub(crate) fn lost_latest_write(world: &World) -> Option<Command> {
+    let is_write =
+        |request: &&ClientOperation| !matches!(request.command.operation, Operation::Get { .. });
+    let clients = world.clients().iter();
+    let writes = clients.filter_map(|client| client.operations().iter().rev().find(is_write));
+    let latest = writes.max_by_key(|request| request.invoked)?.command;
+    is_lost(latest.id, world).then_some(latest)
 }
 
 /// The user's requests whose clients wait for a response.
@@ -62,13 +88,15 @@ impl Observer<'_> {
 
     /// Adds the clients that still wait for a response to the user's request.
     pub(super) fn with_waiting_clients(&self, mut outcome: ClusterOutcome) -> ClusterOutcome {
-        for ClientOperation { command, .. } in awaited_requests(self.world) {
-            let waiting = tr!(
-                self.language,
-                "{client} is still waiting for {operation}.",
-                client = command.id.client,
-                operation = command.operation
-            );
+        for request in awaited_requests(self.world) {
+            let Command { id: RequestId { client, .. }, operation } = request.command;
+            let waiting = match self.world.client(client).map_or(0, Client::queued_requests) {
+                0 => tr!(self.language, "{client} is still waiting for {operation}."),
+                queued => tr!(
+                    self.language,
+                    "{client} is still waiting for {operation}, with {queued} more queued."
+                ),
+            };
             outcome.reason = self.join(&outcome.reason, &waiting);
         }
         outcome

@@ -1,18 +1,20 @@
 //! A visitor who acts at random, without waiting for captions. The screen is compared with the
 //! clients' history and the nodes' state.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_conformance::common::Failures;
+use quorate_core::Language::English;
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
     Digest, Holding, Key, NodeId, Operation, OperationResult, Outcome, Service, Value,
 };
 use quorate_lesson::RunSide;
 use quorate_player::OutcomeKind;
-use quorate_simulator::{ClientOperation, World};
+use quorate_simulator::{Action, ClientOperation, Packet, World};
 use quorate_test_tiers::seeds;
 
+use super::picture;
 use super::visitor::Button::{Crash, Heal, Partition, Restart, Skip, Write};
 use super::visitor::{Button, Visitor};
 
@@ -36,8 +38,21 @@ fn holdings(world: &World, minimum: Holding) -> BTreeSet<(NodeId, Operation)> {
     all
 }
 
+/// The number between two words, as in "holds 3 writes".
+fn number_between(before: &str, text: &str, after: &str) -> Option<usize> {
+    text.split_once(before)?.1.split_once(after)?.0.parse().ok()
+}
+
 struct Visit {
     visitor: Visitor,
+    /// Each write that a node has applied at some time, even if the node has since crashed.
+    ever_applied: BTreeSet<(NodeId, Operation)>,
+    /// The latest count beside each caption.
+    counts: BTreeMap<u64, usize>,
+    /// The number of events at the last look at the picture.
+    pictured_events: u64,
+    /// The number of times that the picture has had to account for several writes in one place.
+    backlogs_checked: usize,
     stored: BTreeSet<(NodeId, Operation)>,
     /// The writes that have vanished from the log of a running server.
     discarded: BTreeSet<Operation>,
@@ -64,6 +79,16 @@ impl Visit {
         self.stored = stored;
 
         let applied = holdings(&world, Holding::Committed);
+        self.ever_applied.extend(&applied);
+        self.check_counts_never_fall();
+        if std::mem::replace(&mut self.pictured_events, world.events()) != world.events() {
+            match world.status(&[NodeId::new(0)]) {
+                Some(ProtocolStatus::Ring(_)) => self.check_undelivered_writes(&world),
+                Some(ProtocolStatus::Dissemination(_)) => self.check_spreading_write(&world),
+                _ => self.check_waiting_clients(&world),
+            }
+        }
+
         for (_, text) in self.visitor.screen.clone() {
             self.check(!text.contains("pinned") && !text.contains('`'), || text.clone());
             let plain = text.replace(['[', ']', '.'], "").replace("running nodes ", "");
@@ -75,9 +100,19 @@ impl Visit {
                         count.parse() == Ok(running.iter().filter(has_value).count())
                             && running.len() == world.processes().len()
                     }
-                    [count, "of", total, "has" | "have" | "delivered", ..] => {
+                    [count, "of", _, "delivered", ..] => {
                         let write = Operation::parse(&words[4..].join(" "));
-                        let holders = applied.iter().filter(|(_, held)| Some(*held) == write);
+                        let all = self.ever_applied.iter();
+                        count.parse() == Ok(all.filter(|(_, held)| Some(*held) == write).count())
+                    }
+                    [count, "of", total, "has" | "have", _, _, value] => {
+                        // A node keeps an overwritten rumor. In Scuttlebutt, each node has its own x.
+                        let has_one_key = self.visitor.session().meta().id != "scuttlebutt";
+                        let write = Operation::parse(&words[4..].join(" "));
+                        let holders = applied.iter().filter(|(node, held)| {
+                            Some(*held) == write
+                                && (!has_one_key || self.value_at(*node) == value.parse().ok())
+                        });
                         (count.parse(), total.parse()) == (Ok(holders.count()), Ok(running.len()))
                     }
                     _ => continue,
@@ -86,6 +121,88 @@ impl Visit {
                 self.check(is_true, || format!("false: {text}"));
             }
         }
+    }
+
+    /// Covers the older captions too, which a laptop shows.
+    fn check_counts_never_fall(&mut self) {
+        for line in self.visitor.session().narration(true) {
+            let text = line.render(English);
+            let mut badges = line.badges.iter().map(|badge| badge.render(English));
+            if let Some(count) = badges.find_map(|badge| number_between("", &badge, " of ")) {
+                let previous = self.counts.insert(line.event, count);
+                self.check(previous <= Some(count), || format!("falls from {previous:?}: {text}"));
+            }
+        }
+    }
+
+    /// A client's label must name the request that it waits for, and count the unsent ones.
+    fn check_waiting_clients(&mut self, world: &World) {
+        if world.clients().iter().all(|client| client.pending_request().is_none()) {
+            return;
+        }
+        let labels = picture::labels(self.visitor.session());
+        let run = self.visitor.session().timeline().run();
+        let actions = run.actions()[..run.applied()].to_vec();
+        for (id, client) in (0..).map(NodeId::client).zip(world.clients()) {
+            let Some((command, _)) = client.pending_request() else { continue };
+            let issued = actions.iter().filter(|applied| {
+                matches!(applied.action, Action::Request { client, .. }
+                    | Action::RequestVia { client, .. } if client == id)
+            });
+            let unsent = issued.count() - client.operations().len();
+            let label = &labels[&id.to_string()];
+            let is_complete = label.contains(&command.operation.to_string())
+                && number_between("+", &format!("{label} "), " ").unwrap_or(0) == unsent;
+            self.check(is_complete, || format!("{} and {unsent} more: {label}", command.operation));
+            self.backlogs_checked += usize::from(unsent > 0);
+        }
+    }
+
+    /// Until a node delivers a write, it must be in flight, at a node's label, or called lost.
+    fn check_undelivered_writes(&mut self, world: &World) {
+        let mut writes = Vec::from_iter(self.visitor.requests().map(|request| request.command));
+        writes.retain(|write| {
+            let is_in_flight = world.in_flight().any(|message| match &message.packet {
+                Packet::Request(request) => request.command == *write,
+                Packet::Message(message) => message.request() == Some(write.id),
+                Packet::Reply(_) => false,
+            });
+            !is_in_flight
+                && self.ever_applied.iter().all(|(_, applied)| *applied != write.operation)
+                && !self.visitor.has_seen(&format!("{} is lost", write.operation))
+        });
+        if writes.is_empty() {
+            return;
+        }
+
+        let labels = picture::labels(self.visitor.session());
+        let texts = || labels.values();
+        writes.retain(|write| {
+            texts().all(|text| !text.contains(&format!("holds {}", write.operation)))
+        });
+        let counted: usize =
+            texts().filter_map(|text| number_between("holds ", text, " writes")).sum();
+        self.check(writes.len() <= counted, || format!("{writes:?} is not in {labels:?}"));
+        self.backlogs_checked += usize::from(counted > 0);
+    }
+
+    /// While only some nodes have the latest write, exactly those must show its color or value.
+    fn check_spreading_write(&mut self, world: &World) {
+        let Some(ProtocolStatus::Dissemination(status)) = world.status(&world.running_nodes())
+        else {
+            return;
+        };
+        let Some(reach) = status.latest.filter(|reach| reach.holders < status.members) else {
+            return;
+        };
+        let filled = picture::filled_nodes(self.visitor.session());
+        if filled == reach.holders {
+            return;
+        }
+        let Operation::Set { value, .. } = reach.update else { return };
+        let labels = picture::labels(self.visitor.session());
+        let named = labels.values().filter(|text| text.contains(&format!("x = {value}"))).count();
+        self.check(named == reach.holders, || format!("{reach:?} is not in {labels:?}"));
     }
 
     /// The value that the *State* tab shows.
@@ -153,11 +270,8 @@ impl Visit {
         match (self.visitor.session().meta().service, request.returned) {
             (Service::FireAndForget, _) => {
                 let counts = ["have", "has", "delivered"].map(|verb| format!("{verb} {operation}"));
-                counts
-                    .into_iter()
-                    .chain([format!("{operation} is superseded")])
-                    .map(caption)
-                    .collect()
+                let ends = ["superseded", "lost"].map(|fate| format!("{operation} is {fate}"));
+                counts.into_iter().chain(ends).map(caption).collect()
             }
             (_, None) => vec![
                 caption(format!("gives up on {operation}")),
@@ -191,6 +305,7 @@ impl Visit {
         let applied = holdings(self.visitor.world(), Holding::Committed);
         let answers = self.visitor.session().meta().service != Service::FireAndForget;
         let requests = Vec::from_iter(self.visitor.requests().copied());
+        let mut unstated = Vec::new();
         for request in &requests {
             // Equal requests with equal results each need a line of their own.
             let wordings = self.wordings(request);
@@ -200,15 +315,30 @@ impl Visit {
             });
             let shown = BTreeSet::from_iter(lines.map(|sighting| sighting.event)).len();
             let operation = request.command.operation;
-            self.check(shown >= needed, || format!("no result for {operation}"));
+            let place = requests.iter().take_while(|other| *other != request);
+            if shown < needed - place.filter(|other| self.wordings(other) == wordings).count() {
+                unstated.push(operation);
+            }
 
             let is_applied = applied.iter().any(|(_, write)| *write == operation);
             let is_late = answers && is_applied && request.returned.is_none();
             let says_late = self.visitor.has_seen(&format!("{operation} took effect"));
-            self.check(is_late == says_late, || format!("{operation} took effect: {is_late}"));
+            self.check(is_late || !says_late, || format!("{operation} did not take effect"));
+            if is_late && !says_late {
+                unstated.push(operation);
+            }
             let says_unwritten = self.visitor.has_seen(&format!("{operation} was not written"));
             self.check(!(says_unwritten && is_applied), || format!("{operation} was written"));
+            let says_lost = self.visitor.has_seen(&format!("{operation} is lost"));
+            let was_applied = self.ever_applied.iter().any(|(_, write)| *write == operation);
+            self.check(!(says_lost && was_applied), || format!("{operation} is not lost"));
         }
+
+        // A long list only counts its earlier results.
+        let lists = self.visitor.seen.iter();
+        let counted: usize =
+            lists.filter_map(|sighting| number_between("", &sighting.text, " earlier")).sum();
+        self.check(unstated.len() <= counted, || format!("no result for {unstated:?}"));
         for write in self.discarded.clone() {
             let is_named = self.visitor.has_seen(&format!("discards {write}"));
             self.check(is_named, || format!("{write} is discarded silently"));
@@ -221,12 +351,17 @@ fn an_impatient_visitor_learns_what_became_of_every_request() {
     let mut failures = Failures::default();
     let mut discarded = 0;
     let mut values_checked = 0;
+    let mut backlogs = BTreeSet::new();
     let logs = ["raft", "multi-paxos", "zab"];
     let gossip = ["rumor", "anti-entropy", "direct-mail", "scuttlebutt"];
     for protocol in logs.into_iter().chain(["basic-paxos", "totem"]).chain(gossip) {
         for seed in seeds(6, 60) {
             let mut visit = Visit {
                 visitor: Visitor::arrive(protocol, seed),
+                ever_applied: BTreeSet::new(),
+                counts: BTreeMap::new(),
+                pictured_events: 0,
+                backlogs_checked: 0,
                 stored: BTreeSet::new(),
                 discarded: BTreeSet::new(),
                 values_checked: 0,
@@ -239,8 +374,12 @@ fn an_impatient_visitor_learns_what_became_of_every_request() {
             });
             discarded += visit.discarded.len();
             values_checked += visit.values_checked;
+            if visit.backlogs_checked > 0 {
+                backlogs.insert(protocol);
+            }
         }
     }
     failures.report();
     assert!(discarded > 0 && values_checked > 0, "{discarded} discards, {values_checked} values");
+    assert_eq!(Vec::from_iter(backlogs), ["basic-paxos", "multi-paxos", "raft", "totem", "zab"]);
 }

@@ -1,6 +1,7 @@
 //! What a visitor sees after each action, and which messages a late click catches.
 
 mod impatient;
+mod picture;
 mod requests;
 mod visitor;
 mod waits;

@@ -3,9 +3,11 @@
 use quorate_core::Language::English;
 use quorate_core::{Key, NodeId, Operation};
 use quorate_lesson::RunSide;
-use quorate_player::{ClusterOutcome, Command, NextAction, PaceChoice, Speed};
+use quorate_player::{ClusterOutcome, Command, NextAction, OutcomeKind, PaceChoice, Speed};
+use quorate_simulator::{Action, Group};
 use quorate_test_tiers::seeds;
 
+use super::picture;
 use super::visitor::{Button, PATIENCE_MS, Visitor};
 
 const LOGS: [&str; 3] = ["raft", "multi-paxos", "zab"];
@@ -173,4 +175,74 @@ fn an_outcome_says_once_that_a_client_waits() {
     let outcome = ClusterOutcome::new(visitor.world(), English);
     assert_eq!(outcome.headline, "Not yet learned.");
     assert!(outcome.reason.ends_with("yet. X is still waiting for SET x 5."), "{outcome:?}");
+}
+
+#[test]
+fn an_outcome_counts_a_clients_queue() {
+    let visitor = watched(
+        "raft n3 c1 w0~10 fire A election~300 crash BC~310 ask X A S5~311 X L S6~312 X L S7",
+    );
+    let waiting = "X is still waiting for SET x 5, with 2 more queued.";
+    assert!(visitor.headline().ends_with(waiting), "{}", visitor.story());
+}
+
+#[test]
+fn a_ring_member_shows_its_writes_until_its_crash_loses_them() {
+    let mut visitor = Visitor::open("totem n5 c2 x7 w0~1000 cut ABC-DE~1050 end");
+    let node = NodeId::new(0);
+    for value in [6, 7] {
+        visitor.request(node, Operation::Set { key: Key::X, value });
+    }
+    visitor.watch(PATIENCE_MS, &|visitor| {
+        picture::labels(visitor.session())["A"].contains("holds 2 writes")
+    });
+    assert!(!visitor.has_seen("is lost"), "{}", visitor.story());
+
+    visitor.send(Command::Act(vec![Action::Crash(Group::one(node))]));
+    assert!(visitor.has_seen("SET x 6 is lost") && visitor.has_seen("SET x 7 is lost"));
+    visitor.watch_to_the_end();
+    let outcome = visitor.player.outcome(RunSide::First).expect("an outcome");
+    assert_eq!((outcome.kind, &*outcome.headline), (OutcomeKind::Neutral, "SET x 7 is lost."));
+    let lost = visitor.screen.iter().filter(|(_, text)| text.contains("is lost"));
+    assert_eq!(lost.count(), 2, "{:?}", visitor.screen);
+}
+
+#[test]
+fn a_write_that_a_paused_member_holds_is_not_lost() {
+    for request in ["1050 X A S6~1100 pause A", "1050 pause A~1100 X A S6"] {
+        let visitor = watched(&format!("totem n3 c1 x7 w0~1000 crash C~{request}"));
+        assert!(!visitor.has_seen("is lost"), "{}", visitor.story());
+    }
+}
+
+#[test]
+fn a_delivered_write_stays_delivered() {
+    let visitor = watched("totem n5 c2 x7 w0~800 X A S5~810 Y B S6~1200 crash ABC~1300 start A");
+    let screen = Vec::from_iter(visitor.screen.iter().map(|(_, text)| text.as_str()));
+    assert_eq!(screen[..2], ["5 of 5 delivered SET x 5", "5 of 5 delivered SET x 6"]);
+}
+
+#[test]
+fn an_overwritten_update_is_superseded() {
+    for protocol in ["rumor", "anti-entropy", "direct-mail"] {
+        let visitor = watched(&format!("{protocol} n5 c1 x7 w0~40 X A S5~300 X A S6~600 X A S7"));
+        let screen = Vec::from_iter(visitor.screen.iter().map(|(_, text)| text.as_str()));
+        assert_eq!(screen[..2], ["SET x 5 is superseded", "SET x 6 is superseded"], "{protocol}");
+    }
+}
+
+#[test]
+fn a_long_list_counts_its_earlier_results_but_names_a_rollback() {
+    let mut visitor = Visitor::open(
+        "raft n5 c2 x7 w0~10 fire A election~300 cut AB-CDE~301 X A S5~2s heal~2s end",
+    );
+    for _ in 0..12 {
+        visitor.write();
+    }
+    visitor.press(Button::Skip);
+    let results = visitor.session().unread_results();
+    let texts = Vec::from_iter(results.iter().map(|line| line.render(English)));
+    assert_eq!(texts.len(), 5, "{texts:?}");
+    assert_eq!(texts[0], "9 earlier results");
+    assert!(texts[1].contains("discards SET x 5"), "{texts:?}");
 }
