@@ -133,6 +133,16 @@ fn skipping_through_the_partition_experiment_shows_each_result() {
 }
 
 #[test]
+fn only_the_playback_bar_says_that_the_run_is_fast_forwarding() {
+    let page = PageBuilder::new(&format!("?play=1{CRASHED_LEADER}")).open();
+    page.wait_until(
+        "the label in the bar, and none over the picture",
+        "return document.querySelector('.transport .fast-forward')?.checkVisibility()
+            && !document.querySelector('.lull')",
+    );
+}
+
+#[test]
 fn the_skip_is_clear_of_a_small_embeds_tabs() {
     let run = "?embed=1#/lab?s=1.raft.n5.c2.x7.w0~10.fire.A.election~300.end&play=0";
     let page = PageBuilder::new(run).size(312, 480).open();

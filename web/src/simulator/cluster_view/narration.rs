@@ -4,8 +4,8 @@ use quorate_core::{Text, phrase, tr};
 use quorate_player::{Line, Lull, Player, Session};
 use yew::{Html, classes, component, html, use_node_ref};
 
-use super::outcome;
 use super::skip::SkipButton;
+use super::{has_toolbar, outcome};
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::citation::narration_link;
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -44,7 +44,8 @@ pub(crate) fn Sentences() -> Html {
     } else {
         phrase!("No events yet. Press Play to start.")
     };
-    let lull = if sim.is_playing() { sim.player(Player::lull) } else { None };
+    let shows_lull = sim.is_playing() && !has_playback_bar(&sim);
+    let lull = if shows_lull { sim.player(Player::lull) } else { None };
     let count = lines.len() + usize::from(outcome.is_some());
     let results = sim.session.read(Session::unread_results);
     let room = if results.is_empty() { SENTENCES_MAX - usize::from(warning.is_some()) } else { 1 };
@@ -84,6 +85,12 @@ pub(crate) fn Sentences() -> Html {
             </div>
         </>
     }
+}
+
+/// True if the page has a playback bar, which says when the run is fast-forwarding.
+fn has_playback_bar(sim: &SimulatorContext) -> bool {
+    let is_slide = sim.is_presenting() && !has_toolbar(sim);
+    !is_slide && !sim.app.shows_home() && !sim.app.route.is_course()
 }
 
 /// Renders a sentence. The latest one links to its rule in the Algorithm tab.

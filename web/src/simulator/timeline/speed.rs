@@ -9,7 +9,7 @@ use super::actual_speed::ActualSpeed;
 use crate::simulator::context::use_simulator;
 use crate::simulator::use_simulation::FollowsClock;
 
-/// Shows a speed dropdown.
+/// Shows a speed dropdown, which also says when guided playback is fast-forwarding.
 #[component]
 pub(super) fn SpeedControl() -> Html {
     let sim = use_simulator();
@@ -40,6 +40,9 @@ pub(super) fn SpeedControl() -> Html {
             <select class={is_fast.then_some("is-fast")} aria-label={tr!(sim, "Speed")} {onchange}>
                 { for guided.chain(Speed::all().map(PaceChoice::Constant)).map(option) }
             </select>
+            if is_fast {
+                <span class="fast-forward" aria-hidden="true">{ tr!(sim, "Fast-forward") }</span>
+            }
             if pace.speed().is_some() {
                 <FollowsClock><ActualSpeed /></FollowsClock>
             }
