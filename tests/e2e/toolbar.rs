@@ -59,6 +59,24 @@ fn toolbar_fits_a_phone_and_an_embed() {
 }
 
 #[test]
+fn the_longest_toolbars_fit_a_laptop_in_one_row() {
+    for language in ["en", "zh-CN"] {
+        for protocol in ["basic-paxos", "two-phase-commit"] {
+            let url = format!("?lang={language}&play=0#/lab?s=1.{protocol}.w0~10.crash.B~20.end");
+            let page = PageBuilder::new(&url).size(1280, 720).open();
+            page.select("#write").click();
+            page.select(".is-undo");
+            let misfits = "const row = document.querySelector('.tool-row').getBoundingClientRect();
+                return [...document.querySelectorAll('.tool-row button')].filter((button) => {
+                    const { top, right } = button.getBoundingClientRect();
+                    return top > row.top + 1 || right > row.right + 1;
+                }).map((button) => button.textContent)";
+            assert_eq!(page.evaluate(misfits), json!([]), "{url}");
+        }
+    }
+}
+
+#[test]
 fn late_click_catches_a_token_that_has_arrived() {
     let page = PageBuilder::new("?play=1#/lab?s=1.totem.n5.c1.x7.w0~2000.end").open();
     // The animation starts before the view that accepts clicks has loaded.

@@ -69,6 +69,9 @@ pub(super) fn run_commands(sim: &SimulatorContext) -> Vec<MenuCommand> {
             if is_manual { phrase!("Automatic delivery") } else { phrase!("Manual delivery") };
         commands.push((Icon::Step, label, toggle_manual_delivery));
     }
+    if sim.can_start_again() {
+        commands.push((Icon::Flag, phrase!("Race two proposals"), SimulatorContext::start_race));
+    }
     if sim.is_free_play() && sim.can_undo() {
         commands.push((Icon::Undo, phrase!("Undo"), |sim| _ = sim.undo()));
     }

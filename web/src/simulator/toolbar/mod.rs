@@ -70,7 +70,6 @@ pub(crate) fn Toolbar() -> Html {
                     { menu_button(&sim, MenuTarget::Request(None)) }
                 }
                 if sim.can_start_again() {
-                    { race_button(&sim) }
                     { start_again_button(&sim) }
                 }
                 if needs_setup_button(&sim) {
@@ -171,17 +170,6 @@ fn PartitionButton() -> Html {
             ref={element} {onpointerleave} {onclick} aria-label={heals.then(|| sim.tr(help))}
             aria-pressed={(!heals).then(|| is_drawing.to_string())}>
             { icon(symbol) }<span>{ sim.tr(label) }</span>
-        </button>
-    }
-}
-
-fn race_button(sim: &SimulatorContext) -> Html {
-    let (label, short_label) = (tr!(sim, "Race two proposals"), tr!(sim, "Race" as proposals));
-    let sim = sim.clone();
-    html! {
-        <button type="button" class="button tool is-race" aria-label={label} title={label}
-            onclick={move |_| sim.start_race()}>
-            { icon(Icon::Flag) }<span>{ label }</span><span>{ short_label }</span>
         </button>
     }
 }
