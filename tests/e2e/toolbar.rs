@@ -61,7 +61,7 @@ fn toolbar_fits_a_phone_and_an_embed() {
 #[test]
 fn the_longest_toolbars_fit_a_laptop_in_one_row() {
     for language in ["en", "zh-CN"] {
-        for protocol in ["basic-paxos", "two-phase-commit"] {
+        for protocol in ["fast-paxos", "two-phase-commit"] {
             let url = format!("?lang={language}&play=0#/lab?s=1.{protocol}.w0~10.crash.B~20.end");
             let page = PageBuilder::new(&url).size(1280, 720).open();
             page.select("#write").click();
