@@ -199,9 +199,24 @@ impl Visit {
         if filled == reach.holders {
             return;
         }
+
+        // In Scuttlebutt, a restart ends a generation, whose writes the other nodes then discard.
+        let session = self.visitor.session();
+        let run = session.timeline().run();
+        let actions = run.actions()[..run.applied()].iter().rev().map(|applied| &applied.action);
+        let mut since_write = actions.take_while(|action| {
+            !matches!(action, Action::Request { operation, .. }
+                | Action::RequestVia { operation, .. } if *operation == reach.update)
+        });
+        let has_restarted = since_write.any(|action| matches!(action, Action::Start(_)));
+        if has_restarted && session.meta().id == "scuttlebutt" {
+            return;
+        }
+
         let Operation::Set { value, .. } = reach.update else { return };
-        let labels = picture::labels(self.visitor.session());
-        let named = labels.values().filter(|text| text.contains(&format!("x = {value}"))).count();
+        let labels = picture::labels(session);
+        let has_value = |node: &NodeId| labels[&node.to_string()].contains(&format!("x = {value}"));
+        let named = world.running_nodes().into_iter().filter(has_value).count();
         self.check(named == reach.holders, || format!("{reach:?} is not in {labels:?}"));
     }
 
