@@ -108,19 +108,25 @@ fn register_comparisons(engine: &mut Engine, context: &Rc<Context>) {
     }
     define!(engine, context, "contains", |array: &mut Array, value: Dynamic| {
         context.meter.charge_elements(array.len());
-        Ok(index_of(array, &value)? >= 0)
+        Ok(index_of(array, &value, 0)? >= 0)
     });
-    // Rhai's version would interpret a string argument as the name of a predicate.
+    // Rhai's versions would interpret a string argument as the name of a predicate.
     define!(engine, context, "index_of", |array: &mut Array, value: ImmutableString| {
         context.meter.charge_elements(array.len());
-        index_of(array, &value.into())
+        index_of(array, &value.into(), 0)
+    });
+    define!(engine, context, "index_of", |array: &mut Array, value: &str, start: i64| {
+        index_of(array, &value.into(), start)
     });
 }
 
-fn index_of(array: &Array, value: &Dynamic) -> Result<i64, Localized> {
-    for (index, element) in array.iter().enumerate() {
-        if equal(element, value, TEMPORARY_DEPTH_MAX)? {
-            return Ok(index as i64);
+/// Searches from `start`, which counts from the end if it is negative. Returns -1 without a match.
+fn index_of(array: &Array, value: &Dynamic, start: i64) -> Result<i64, Localized> {
+    let length = array.len() as i64;
+    let first = if start < 0 { (length + start).max(0) } else { start };
+    for index in first..length {
+        if equal(&array[index as usize], value, TEMPORARY_DEPTH_MAX)? {
+            return Ok(index);
         }
     }
     Ok(-1)
@@ -281,11 +287,6 @@ fn register_callbacks(engine: &mut Engine, context: &Rc<Context>) {
             needs_closure(name)
         });
     }
-    define!(engine, context, "index_of", |array: &mut Array, value: &str, start: i64| {
-        let is_match = |it: &Dynamic| it.as_immutable_string_ref().is_ok_and(|it| *it == value);
-        let mut candidates = (0_i64..).zip(array.iter()).filter(|(index, _)| *index >= start);
-        Ok(candidates.find(|(_, it)| is_match(it)).map_or(-1, |(index, _)| index))
-    });
 }
 
 /// Like Rhai's `map`, but checks the size of the result while building it.

@@ -13,6 +13,18 @@ fn instrumentation_preserves_syntax() {
     assert_eq!(console_lines(&record), ["A:30 #{a;{: [1, [3]], b: 'x'}"]);
 }
 
+/// The sandbox replaces the search for a string, but not the search for a number.
+#[test]
+fn index_of_counts_a_negative_start_from_the_end() {
+    let code = r#"fn on_start() {
+        let starts = [-9223372036854775807 - 1, -4, -3, -2, -1, 0, 1, 2, 3, 9223372036854775807];
+        print(starts.map(|start| ["a", "a", "b"].index_of("a", start)));
+        print(starts.map(|start| [1, 1, 2].index_of(1, start)));
+    }"#;
+    let indices = "[0, 0, 0, 1, -1, 0, 1, -1, -1, -1]";
+    assert_eq!(console_lines(&run("n1", code).1), [3, 4].map(|line| format!("A:{line} {indices}")));
+}
+
 const COUNTER: &str = r#"
     fn on_start() { print(`${this.disk.count} ${this.count}`); }
     fn on_request(request) {
