@@ -248,7 +248,10 @@ fn replace(
     if text.matches(old).count().saturating_mul(new.len()) > STRING_BYTES_MAX {
         return Err(too_large());
     }
-    *text = text.replace(old, new).into();
+    // As in Rhai, an empty text stays empty, even if the pattern is empty too.
+    if !text.is_empty() {
+        *text = text.replace(old, new).into();
+    }
     context.meter.charge_copies(&text.clone().into(), COPIES_PER_STRING)
 }
 

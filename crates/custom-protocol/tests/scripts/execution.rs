@@ -25,6 +25,12 @@ fn index_of_counts_a_negative_start_from_the_end() {
     assert_eq!(console_lines(&run("n1", code).1), [3, 4].map(|line| format!("A:{line} {indices}")));
 }
 
+#[test]
+fn replace_leaves_an_empty_string_empty() {
+    let code = r#"fn on_start() { for s in ["", "ab"] { s.replace("", "-"); print(`<${s}>`); } }"#;
+    assert_eq!(console_lines(&run("n1", code).1), ["A:1 <>", "A:1 <-a-b->"]);
+}
+
 const COUNTER: &str = r#"
     fn on_start() { print(`${this.disk.count} ${this.count}`); }
     fn on_request(request) {
