@@ -152,7 +152,15 @@ fn equal(one: &Dynamic, other: &Dynamic, depth: usize) -> Result<bool, Localized
         || equal_as::<ImmutableString>(one, other)
         || equal_as::<bool>(one, other)
         || equal_as::<char>(one, other)
-        || (one.is_unit() && other.is_unit()))
+        || (one.is_unit() && other.is_unit())
+        || is_character_of(one, other)
+        || is_character_of(other, one))
+}
+
+/// Rhai's `==` treats a character and the string of only that character as equal.
+fn is_character_of(character: &Dynamic, text: &Dynamic) -> bool {
+    let Some(character) = character.read_lock::<char>() else { return false };
+    text.read_lock::<ImmutableString>().is_some_and(|text| text.chars().eq([*character]))
 }
 
 fn equal_as<T: Clone + PartialEq + 'static>(one: &Dynamic, other: &Dynamic) -> bool {

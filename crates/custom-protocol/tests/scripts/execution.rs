@@ -31,6 +31,18 @@ fn replace_leaves_an_empty_string_empty() {
     assert_eq!(console_lines(&run("n1", code).1), ["A:1 <>", "A:1 <-a-b->"]);
 }
 
+#[test]
+fn a_character_equals_its_string_inside_collections() {
+    let code = r#"fn on_start() {
+        print(['a' == "a", ['a'] == ["a"], #{ x: "a" } == #{ x: 'a' }, 'a' in ["a"]]);
+        print([['a'] == ["ab"], 'a' in [""], ['a', 'b'].index_of("b")]);
+    }"#;
+    assert_eq!(
+        console_lines(&run("n1", code).1),
+        ["A:2 [true, true, true, true]", "A:3 [false, false, 1]"]
+    );
+}
+
 const COUNTER: &str = r#"
     fn on_start() { print(`${this.disk.count} ${this.count}`); }
     fn on_request(request) {
