@@ -25,7 +25,7 @@ use cut::CutLine;
 use events::{DOT_RADIUS, draw_interval};
 use layout::{AXIS_HEIGHT, Layout, NODE_GAP, PILL_PITCH, ROLE_LINE};
 pub(super) use spans::SpanBox;
-use window::Window;
+use window::{NumberedArrow, Window};
 
 /// This many messages have pills even in a narrow panel, if the lanes are `SPARSE_PITCH` apart.
 const FEW_ARROWS: usize = 6;
@@ -61,7 +61,7 @@ pub(super) fn draw<'a>(canvas: &mut Canvas<'a>, history: &'a Lanes) {
     let chart = &layout.chart;
     let Area { top, bottom, .. } = chart.bounds;
     let space = Area { bottom, ..chart.bounds.expanded(OVERHANG) };
-    let routes = window.arrows.iter().filter_map(|(id, arrow)| {
+    let routes = window.arrows.iter().filter_map(|NumberedArrow { id, arrow, .. }| {
         let mut route = Route { alias: Some(id), ..layout.route(canvas, arrow)? };
         if !has_pills && !canvas.is_arrow_marked(arrow) {
             route.stops.clear();
@@ -220,7 +220,8 @@ impl Layout<'_> {
     /// `rows` that has room. Returns the bottom of the lowest name.
     fn name_messages(&self, canvas: &mut Canvas<'_>, mut named: Vec<&str>, rows: &[f64]) -> f64 {
         let mut bottom = canvas.y;
-        for (_, arrow @ Arrow { transit, name, tone, .. }) in &self.window.arrows {
+        for NumberedArrow { arrow, .. } in &self.window.arrows {
+            let Arrow { transit, name, tone, .. } = arrow;
             if !named.contains(name) {
                 named.push(name);
                 let x = self.x(transit.sent_at).midpoint(self.x(transit.ends_at));

@@ -19,8 +19,7 @@ const INSTANTS_MIN: usize = 32;
 /// The visible part of a history.
 pub(super) struct Window<'a> {
     pub(super) lanes: Vec<&'a Lane>,
-    /// The messages, each with an ID that includes its number among those of its link and kind.
-    pub(super) arrows: Vec<(String, &'a Arrow)>,
+    pub(super) arrows: Vec<NumberedArrow<'a>>,
     /// The partition, if it divides the lanes.
     pub(super) cuts: Option<&'a CutLinks>,
     /// The instants at which something visible happens, in order. There is at least one.
@@ -33,69 +32,65 @@ pub(super) struct Window<'a> {
     pub(super) is_linear: bool,
 }
 
+/// A message between two visible lanes.
+pub(super) struct NumberedArrow<'a> {
+    /// An ID that includes the message's number among those of its link and kind.
+    pub(super) id: String,
+    pub(super) arrow: &'a Arrow,
+    /// True if a lesson highlights the message.
+    is_marked: bool,
+}
+
 impl<'a> Window<'a> {
+    /// Chooses as much of a history as fits, preferring what is recent or highlighted.
     pub(super) fn new(canvas: &Canvas<'a>, history: &'a Lanes) -> Self {
-        let now = || canvas.run.time.now();
         let lanes = visible_lanes(canvas, history);
-        let is_linear = history.is_linear || lanes.iter().any(|it| !it.intervals.is_empty());
+        let is_linear = history.is_linear || lanes.iter().any(|lane| !lane.intervals.is_empty());
         let is_annotated = history.is_annotated || is_linear || history.cut.is_some();
-        let is_marked =
-            |it: &(String, &Arrow)| canvas.is_marked(&it.0) || canvas.is_arrow_marked(it.1);
-        let mut arrows = numbered(canvas, &history.arrows, &lanes);
-        arrows.retain(|it| canvas.shows(it.1) || is_marked(it));
-        let total = arrows.len();
+
+        // A plain exchange keeps its whole period, and loses messages from the middle instead.
+        let mut arrows = visible_arrows(canvas, &history.arrows, &lanes);
+        let arrow_count = arrows.len();
         if !is_annotated {
-            thin_out(&mut arrows, &is_marked);
+            thin_out(&mut arrows);
         }
-        let (mut times, mut first_marked) = (Vec::new(), Tick::MAX);
-        let mut add = |is_marked: bool, own: &[Tick]| {
-            times.extend(own.iter().filter(|it| **it != Tick::MAX));
-            first_marked = own.iter().copied().filter(|_| is_marked).fold(first_marked, Tick::min);
-        };
-        arrows
-            .iter()
-            .for_each(|it| add(is_marked(it), &[it.1.transit.sent_at, it.1.transit.ends_at]));
+
+        // Choose the start of the period from the instants at which something happens.
+        let mut instants = Instants::of_arrows(&arrows);
         for lane in &lanes {
-            let is_marked = |id: &str| canvas.is_marked(&format!("{}/{id}", lane.node));
-            // A role that began long before an exchange of messages must not extend the period.
-            let spans = lane.spans.iter().filter(|it| is_annotated || is_marked(&it.id));
-            spans.for_each(|it| add(is_marked(&it.id), &[it.from.max(history.since), it.to]));
-            lane.events.iter().for_each(|it| add(is_marked(&it.id), &[it.at]));
-            lane.intervals.iter().for_each(|it| add(is_marked(&it.id), &[it.at, it.low, it.high]));
+            instants.add_lane(canvas, lane, history.since, is_annotated);
         }
-        times.compact_sort_by(Ord::cmp);
-        times.dedup();
-        let fitting = INSTANTS_MIN.max((canvas.width / INSTANT_WIDTH) as usize);
-        let excess = if is_annotated { times.len().saturating_sub(fitting) } else { 0 };
-        let start = times.get(excess).map_or_else(now, |it| first_marked.min(*it));
-        arrows.retain(|it| it.1.transit.sent_at >= start || it.1.transit.fate == Fate::InFlight);
-        thin_out(&mut arrows, &is_marked);
-        let is_partial = times.first().is_some_and(|it| *it < start)
-            || arrows.len() < total
+        let start = instants.period_start(canvas, is_annotated);
+
+        // Drop the earlier messages, unless they are still in flight.
+        arrows.retain(|NumberedArrow { arrow, .. }| {
+            arrow.transit.sent_at >= start || arrow.transit.fate == Fate::InFlight
+        });
+        thin_out(&mut arrows);
+        let is_partial = instants.has_any_before(start)
+            || arrows.len() < arrow_count
             || lanes.len() < history.lanes.len();
 
-        let spans = lanes.iter().flat_map(|it| &it.spans);
-        let is_open = spans.clone().any(|it| it.to == Tick::MAX);
+        // The period reaches the end of the cut's line, and the present if a span has not ended.
+        let is_ongoing = lanes.iter().any(|lane| has_open_span(lane));
+        let present = is_ongoing.then(|| canvas.run.time.now());
+        instants.extend_to(cut_end(history).max(present));
+
+        // An ongoing span, or a partition that changes at the last instant, needs room after it.
         let cuts = dividing_cuts(canvas, &lanes);
-        let change = cuts.map(|it| it.healed_at.unwrap_or(it.since));
-        let cut = history.cut.iter().flat_map(|it| &it.times).map(|it| it.1);
-        let end = cut.filter(|it| *it != Tick::MAX).chain(is_open.then(now)).max();
-        times.extend(end.filter(|it| Some(it) > times.last()));
-        times.extend(spans.flat_map(|it| [it.from, it.to]).chain([start]));
-        times.extend(cuts.map(|it| it.since).into_iter().chain(change));
-        times.retain(|it| *it == start || (start..Tick::MAX).contains(it));
-        times.compact_sort_by(Ord::cmp);
-        let continues = is_open || change == times.last().copied();
+        let times = instants.into_axis_times(start, &lanes, cuts);
+        let ends_with_partition = cuts.map(last_change) == times.last().copied();
+        let continues = is_ongoing || ends_with_partition;
         Self { lanes, arrows, cuts, times, is_partial, continues, is_annotated, is_linear }
     }
 
     pub(super) fn has_details(&self) -> bool {
-        self.arrows.iter().any(|it| !it.1.details.is_empty())
+        self.arrows.iter().any(|numbered| !numbered.arrow.details.is_empty())
     }
 
     /// The axis, which clamps all times to `extent`.
     pub(super) fn axis(&self, time: &DisplayTime, extent: Range<f64>) -> TimeAxis {
-        let arrows: Vec<_> = self.arrows.iter().map(|it| it.1).collect();
+        let arrows: Vec<_> = self.arrows.iter().map(|numbered| numbered.arrow).collect();
         let typical = typical_delay(&arrows);
         let mut times = self.times.clone();
         if arrows.iter().any(|it| it.transit.ends_at == Tick::MAX) {
@@ -118,30 +113,145 @@ impl<'a> Window<'a> {
     }
 }
 
-/// The messages between the lanes, with their IDs.
-fn numbered<'a>(
+/// The instants that the period should cover.
+struct Instants {
+    /// The distinct instants, in order.
+    times: Vec<Tick>,
+    /// The earliest instant of a highlighted element, or `Tick::MAX` if there is none.
+    first_marked: Tick,
+}
+
+impl Instants {
+    /// The instants at which the messages start and end.
+    fn of_arrows(arrows: &[NumberedArrow<'_>]) -> Self {
+        let mut instants = Self { times: Vec::new(), first_marked: Tick::MAX };
+        for NumberedArrow { arrow, is_marked, .. } in arrows {
+            instants.add(&[arrow.transit.sent_at, arrow.transit.ends_at], *is_marked);
+        }
+        instants
+    }
+
+    /// Adds the instants of a lane's spans, events and intervals. Spans count from `since`.
+    fn add_lane(&mut self, canvas: &Canvas<'_>, lane: &Lane, since: Tick, is_annotated: bool) {
+        let is_marked = |id: &str| canvas.is_marked(&format!("{}/{id}", lane.node));
+        for span in &lane.spans {
+            // A role that began long before an exchange of messages must not extend the period.
+            if is_annotated || is_marked(&span.id) {
+                self.add(&[span.from.max(since), span.to], is_marked(&span.id));
+            }
+        }
+        for event in &lane.events {
+            self.add(&[event.at], is_marked(&event.id));
+        }
+        for interval in &lane.intervals {
+            self.add(&[interval.at, interval.low, interval.high], is_marked(&interval.id));
+        }
+    }
+
+    /// Adds the instants of one element, apart from `Tick::MAX`, which stands for an open end.
+    fn add(&mut self, times: &[Tick], is_marked: bool) {
+        for &time in times.iter().filter(|time| **time != Tick::MAX) {
+            if let Err(index) = self.times.binary_search(&time) {
+                self.times.insert(index, time);
+            }
+            if is_marked {
+                self.first_marked = self.first_marked.min(time);
+            }
+        }
+    }
+
+    /// The first instant to show. Annotations need room, so the earliest instants of an annotated
+    /// history may be omitted, but never a highlighted one. An empty history starts now.
+    fn period_start(&self, canvas: &Canvas<'_>, is_annotated: bool) -> Tick {
+        let capacity = INSTANTS_MIN.max((canvas.width / INSTANT_WIDTH) as usize);
+        let omitted = if is_annotated { self.times.len().saturating_sub(capacity) } else { 0 };
+        match self.times.get(omitted) {
+            Some(&first_fitting) => first_fitting.min(self.first_marked),
+            None => canvas.run.time.now(),
+        }
+    }
+
+    fn has_any_before(&self, time: Tick) -> bool {
+        self.times.first().is_some_and(|first| *first < time)
+    }
+
+    /// Adds `end` if it follows every other instant.
+    fn extend_to(&mut self, end: Option<Tick>) {
+        if end > self.times.last().copied() {
+            self.times.extend(end);
+        }
+    }
+
+    /// The times that the axis distinguishes, in order: the instants from `start` on, and the
+    /// boundaries of the spans and of the partition.
+    fn into_axis_times(self, start: Tick, lanes: &[&Lane], cuts: Option<&CutLinks>) -> Vec<Tick> {
+        let mut times = self.times;
+        for span in lanes.iter().flat_map(|lane| &lane.spans) {
+            times.extend([span.from, span.to]);
+        }
+        if let Some(cuts) = cuts {
+            times.extend([cuts.since, last_change(cuts)]);
+        }
+        times.push(start);
+        times.retain(|time| *time == start || (start..Tick::MAX).contains(time));
+        times.compact_sort_by(Ord::cmp);
+        times
+    }
+}
+
+fn has_open_span(lane: &Lane) -> bool {
+    lane.spans.iter().any(|span| span.to == Tick::MAX)
+}
+
+/// The latest instant at which the history's cut crosses a lane.
+fn cut_end(history: &Lanes) -> Option<Tick> {
+    let crossings = history.cut.as_ref()?.times.iter().map(|&(_, time)| time);
+    crossings.filter(|time| *time != Tick::MAX).max()
+}
+
+/// The time at which a partition healed or, while it lasts, began.
+fn last_change(cuts: &CutLinks) -> Tick {
+    cuts.healed_at.unwrap_or(cuts.since)
+}
+
+/// The messages between the lanes, apart from those that the lesson hides. Hidden messages are
+/// numbered too, so that hiding one does not change the IDs of the others.
+fn visible_arrows<'a>(
     canvas: &Canvas<'_>,
     all: &'a [Arrow],
     lanes: &[&Lane],
-) -> Vec<(String, &'a Arrow)> {
+) -> Vec<NumberedArrow<'a>> {
     let has_lane = |node| lanes.iter().any(|lane| lane.node == node);
-    let is_between = |Arrow { transit: it, .. }: &&Arrow| {
-        it.from != it.to && has_lane(it.from) && has_lane(it.to)
-    };
     let mut counts = SortedMap::new();
-    let arrows = all.iter().filter(is_between).map(|arrow| {
-        let id = canvas.arrow_id(&arrow.transit);
-        let count = counts.get_or_insert_with(id.clone(), || 0_usize);
+    let mut visible = Vec::new();
+    for arrow in all {
+        let transit = &arrow.transit;
+        if transit.from == transit.to || !has_lane(transit.from) || !has_lane(transit.to) {
+            continue;
+        }
+
+        let shared_id = canvas.arrow_id(transit);
+        let count = counts.get_or_insert_with(shared_id.clone(), || 0_usize);
         *count += 1;
-        (format!("{id}/{count}"), arrow)
-    });
-    arrows.collect()
+        let id = format!("{shared_id}/{count}");
+
+        let is_marked = canvas.is_marked(&id) || canvas.is_arrow_marked(arrow);
+        if is_marked || canvas.shows(arrow) {
+            visible.push(NumberedArrow { id, arrow, is_marked });
+        }
+    }
+    visible
 }
 
-fn thin_out<T>(arrows: &mut Vec<T>, is_marked: &dyn Fn(&T) -> bool) {
+/// Keeps the first and last messages, up to [`ARROWS_MAX`], and the highlighted ones in between.
+fn thin_out(arrows: &mut Vec<NumberedArrow<'_>>) {
     let middle = ARROWS_MAX / 2..arrows.len().saturating_sub(ARROWS_MAX / 2);
-    let mut is_outer = (0..).map(|index| !middle.contains(&index));
-    arrows.retain(|it| is_outer.next() == Some(true) || is_marked(it));
+    let mut index = 0;
+    arrows.retain(|arrow| {
+        let is_kept = arrow.is_marked || !middle.contains(&index);
+        index += 1;
+        is_kept
+    });
 }
 
 fn visible_lanes<'a>(canvas: &Canvas<'_>, exchange: &'a Lanes) -> Vec<&'a Lane> {
