@@ -6,7 +6,7 @@ use quorate_builtin_lessons::examples_of;
 use quorate_core::{
     AnyProtocol, CorrectRules, Language, Meta, Phrase, SearchDefault, Template, Unit,
 };
-use quorate_lesson::LessonPrompt;
+use quorate_lesson::LessonStep;
 use quorate_scenario::decode;
 use quorate_scenario::limits::{CLIENTS_MAX, NODES_MAX};
 
@@ -55,62 +55,99 @@ pub fn search_default_is_valid(protocol: &'static dyn AnyProtocol, default: Sear
     }
 }
 
+/// Checks the IDs that links use for the parts of a protocol, and the texts that users read.
 fn check_names(meta: &'static Meta, failures: &mut Failures) {
-    let is_valid_id = |id: &str| {
-        !id.is_empty()
-            && id
-                .bytes()
-                .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
-    };
-    let mut check_ids = |description: &str, ids: Vec<&'static str>| {
-        for id in &ids {
-            failures.check(is_valid_id(id), || {
-                format!("{}: {description} {id:?} is not valid in a link", meta.id)
-            });
-        }
-        check_unique(meta, description, ids.into_iter(), failures);
-    };
-    check_ids("protocol", vec![meta.id]);
-    check_ids("kind", meta.message_kinds.iter().map(|kind| kind.id).collect());
-    check_ids("timer", meta.timers.iter().map(|timer| timer.id).collect());
-    check_ids("role", meta.roles.iter().map(|role| role.id).collect());
-    check_ids("bug", meta.bugs.iter().map(|bug| bug.id).collect());
-    check_ids("example", examples_of(meta.id).map(|example| example.id).collect());
-    check_ids("parameter", meta.parameters.iter().map(|parameter| parameter.id).collect());
-    for id in meta.heartbeats.iter().flat_map(|heartbeat| [heartbeat.kind, heartbeat.response]) {
-        let is_known = meta.message_kinds.iter().any(|kind| kind.id == id);
-        failures.check(is_known, || {
-            format!("{}: heartbeat refers to unknown message kind {id}", meta.id)
-        });
+    // Each ID must be usable in a link, and unique among those of its category.
+    for (category, ids) in ids_by_category(meta) {
+        check_ids(meta, category, &ids, failures);
     }
-    for parameter in meta.parameters {
-        let id = parameter.id;
-        failures.check(!id.contains('-'), || format!("{}: hyphen in parameter {id}", meta.id));
-        check_unique(meta, id, parameter.choices.iter().map(|choice| choice.id), failures);
-    }
-    let labels = [meta.title, meta.summary].into_iter();
-    let labels = labels.chain(meta.message_kinds.iter().map(|kind| kind.label));
-    let labels = labels.chain(meta.timers.iter().map(|timer| timer.label));
-    let labels = labels.chain(meta.roles.iter().map(|role| role.label));
-    let labels = labels.chain(meta.parameters.iter().map(|parameter| parameter.label));
-    let labels = labels.chain(meta.bugs.iter().map(|bug| bug.description));
-    let labels =
-        labels.chain(examples_of(meta.id).flat_map(|example| [example.title(), example.summary()]));
+    check_heartbeat_kinds(meta, failures);
+    check_parameter_ids(meta, failures);
+
+    // Each text must be complete in every language.
     for step in examples_of(meta.id).flat_map(|example| &example.lesson().steps) {
-        let choices = step.prediction().into_iter().flat_map(|it| &it.choices).map(|it| &it.text);
-        let prompt = step.prompt.as_ref().map(LessonPrompt::text);
-        for text in [&step.heading, &step.text].into_iter().chain(prompt).chain(choices) {
-            check_text(meta, |language| text.as_str(language), failures);
-        }
+        check_lesson_step(meta, step, failures);
     }
-    let labels = labels.chain(meta.metrics.iter().map(|metric| metric.label));
-    for label in labels {
+    for label in labels(meta) {
         phrase(meta, label, failures);
     }
     for rule in meta.rules {
         check_template(meta, &rule.template, failures);
         failures.check(!rule.source.is_empty(), || format!("{}: {}", meta.id, rule.id));
     }
+}
+
+/// The IDs that a protocol declares. Each category is a namespace of its own.
+fn ids_by_category(meta: &'static Meta) -> [(&'static str, Vec<&'static str>); 7] {
+    [
+        ("protocol", vec![meta.id]),
+        ("kind", meta.message_kinds.iter().map(|kind| kind.id).collect()),
+        ("timer", meta.timers.iter().map(|timer| timer.id).collect()),
+        ("role", meta.roles.iter().map(|role| role.id).collect()),
+        ("bug", meta.bugs.iter().map(|bug| bug.id).collect()),
+        ("example", examples_of(meta.id).map(|example| example.id).collect()),
+        ("parameter", meta.parameters.iter().map(|parameter| parameter.id).collect()),
+    ]
+}
+
+fn check_ids(meta: &'static Meta, category: &str, ids: &[&'static str], failures: &mut Failures) {
+    for id in ids {
+        failures.check(is_valid_in_link(id), || {
+            format!("{}: {category} {id:?} is not valid in a link", meta.id)
+        });
+    }
+    check_unique(meta, category, ids.iter().copied(), failures);
+}
+
+fn is_valid_in_link(id: &str) -> bool {
+    !id.is_empty() && id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+}
+
+/// Checks that every heartbeat and its response are declared message kinds.
+fn check_heartbeat_kinds(meta: &Meta, failures: &mut Failures) {
+    for id in meta.heartbeats.iter().flat_map(|heartbeat| [heartbeat.kind, heartbeat.response]) {
+        let is_known = meta.message_kinds.iter().any(|kind| kind.id == id);
+        failures.check(is_known, || {
+            format!("{}: heartbeat refers to unknown message kind {id}", meta.id)
+        });
+    }
+}
+
+/// Unlike other IDs, a parameter's may not contain a hyphen. Its choices have IDs of their own.
+fn check_parameter_ids(meta: &'static Meta, failures: &mut Failures) {
+    for parameter in meta.parameters {
+        let id = parameter.id;
+        failures.check(!id.contains('-'), || format!("{}: hyphen in parameter {id}", meta.id));
+        check_unique(meta, id, parameter.choices.iter().map(|choice| choice.id), failures);
+    }
+}
+
+/// Checks a step's heading, text and prompt, and the choices of its prediction.
+fn check_lesson_step(meta: &Meta, step: &'static LessonStep, failures: &mut Failures) {
+    let mut texts = vec![&step.heading, &step.text];
+    if let Some(prompt) = &step.prompt {
+        texts.push(prompt.text());
+    }
+    if let Some(prediction) = step.prediction() {
+        texts.extend(prediction.choices.iter().map(|choice| &choice.text));
+    }
+
+    for text in texts {
+        check_text(meta, |language| text.as_str(language), failures);
+    }
+}
+
+/// The names and descriptions of a protocol and its parts.
+fn labels(meta: &'static Meta) -> Vec<&'static Phrase<0>> {
+    let mut labels = vec![meta.title, meta.summary];
+    labels.extend(meta.message_kinds.iter().map(|kind| kind.label));
+    labels.extend(meta.timers.iter().map(|timer| timer.label));
+    labels.extend(meta.roles.iter().map(|role| role.label));
+    labels.extend(meta.parameters.iter().map(|parameter| parameter.label));
+    labels.extend(meta.bugs.iter().map(|bug| bug.description));
+    labels.extend(examples_of(meta.id).flat_map(|example| [example.title(), example.summary()]));
+    labels.extend(meta.metrics.iter().map(|metric| metric.label));
+    labels
 }
 
 fn check_values(meta: &'static Meta, failures: &mut Failures) {
