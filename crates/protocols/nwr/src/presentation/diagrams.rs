@@ -36,6 +36,16 @@ struct Access<'a> {
     end: Option<(&'a Step, &'a Response)>,
 }
 
+impl Access<'_> {
+    const fn key(&self) -> Key {
+        self.command.operation.key()
+    }
+
+    const fn is_complete(&self) -> bool {
+        self.end.is_some()
+    }
+}
+
 const fn is_read(command: Command) -> bool {
     matches!(command.operation, Operation::Get { .. })
 }
@@ -82,76 +92,126 @@ fn accesses<'a>(run: &DiagramSource<'a>) -> Vec<Access<'a>> {
     completed.chain(pending).collect()
 }
 
+/// The key of the latest access, with the read and the write that the diagrams compare.
+struct Focus<'a> {
+    key: Key,
+    replicas: NodeSet,
+    write: Option<&'a Access<'a>>,
+    read: Option<&'a Access<'a>>,
+    /// True if the latest access is complete.
+    is_past: bool,
+}
+
+impl<'a> Focus<'a> {
+    fn of(run: &DiagramSource<'_>, accesses: &'a [Access<'a>]) -> Self {
+        let cluster = run.cluster::<Nwr>();
+        let settings = Settings::of(cluster.parameters);
+        let latest = accesses.last();
+        let key = latest.map_or(Key::X, Access::key);
+
+        // The keys of a row share their replicas, so a write to any of them counts.
+        let row = settings.row(key);
+        let replicas = Ring::new(cluster.parameters, cluster.len()).replicas(row);
+        let write = accesses
+            .iter()
+            .rfind(|access| !is_read(access.command) && settings.row(access.key()) == row);
+
+        let read = relevant_read(run, accesses);
+        Self { key, replicas, write, read, is_past: latest.is_some_and(Access::is_complete) }
+    }
+}
+
+/// The latest read of the latest access's key, unless a write has superseded it.
+fn relevant_read<'a>(
+    run: &DiagramSource<'_>,
+    accesses: &'a [Access<'a>],
+) -> Option<&'a Access<'a>> {
+    let latest = accesses.last()?;
+    if is_read(latest.command) {
+        return Some(latest);
+    }
+
+    let read =
+        accesses.iter().rfind(|access| is_read(access.command) && access.key() == latest.key())?;
+    let Some((read_end, _)) = read.end else { return Some(read) };
+    if latest.is_complete() {
+        return None;
+    }
+
+    // A slow write does not hide the reads that overtake it.
+    let write_start = quorum(run, latest).arrows.first()?.transit.sent_at;
+    (read_end.at > write_start).then_some(read)
+}
+
 /// Describes the diagrams of quorum replication.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    let cluster = run.cluster::<Nwr>();
-    let settings = Settings::of(cluster.parameters);
     let accesses = accesses(run);
-    let key = accesses.last().map_or(Key::X, |access| access.command.operation.key());
-    let row = settings.row(key);
-    // A slow write does not hide the reads that overtake it.
-    let pending_since =
-        |access: &Access<'_>| quorum(run, access).arrows.first().map(|arrow| arrow.transit.sent_at);
-    let started = accesses.last().filter(|access| access.end.is_none()).and_then(pending_since);
-    let read = accesses.last().filter(|access| is_read(access.command)).or_else(|| {
-        let read = accesses
-            .iter()
-            .rfind(|access| is_read(access.command) && access.command.operation.key() == key)?;
-        read.end.map_or(Some(read), |(step, _)| (step.at > started?).then_some(read))
-    });
-    let write = accesses.iter().rfind(|access| {
-        !is_read(access.command) && settings.row(access.command.operation.key()) == row
-    });
-    let replicas = Ring::new(cluster.parameters, cluster.len()).replicas(row);
-    let mut sets: Vec<_> = write.iter().chain(&read).map(|access| quorum(run, access)).collect();
-    let contacted = sets.iter().flat_map(|set| {
-        set.arrows
-            .iter()
-            .filter(|arrow| Some(arrow.transit.from) == set.owner)
-            .map(|arrow| arrow.transit.to)
-    });
-    let nodes = write
-        .iter()
-        .chain(&read)
-        .fold(replicas.union(contacted.collect()), |nodes, access| nodes.union(access.quorum));
+    let focus = Focus::of(run, &accesses);
+
+    let mut panels = vec![replicas(run, &focus)];
+    if let Some(read) = focus.read {
+        panels.extend(responses(run, read));
+    }
+    // Only a complete write has a quorum that the possible reads could miss.
+    if let Some(write) = focus.write
+        && write.is_complete()
+    {
+        panels.extend(possible_quorums(run, focus.replicas, write, focus.read));
+    }
+    panels.extend(history(run, &accesses));
+    panels.push(storage(run, focus.key));
+    panels
+}
+
+/// The replicas of a key with the two quorums. Once both are complete, it says if they overlap.
+fn replicas(run: &DiagramSource<'_>, focus: &Focus<'_>) -> Panel {
+    let Settings { n, w, r, .. } = Settings::of(run.state.parameters);
+    let title = tr!(run, "Replicas of {key}", key = focus.key);
+    let note = tr!(
+        run,
+        "N = {count} replica. A write needs W = {w}, and a read needs R = {r}."
+            | "N = {count} replicas. A write needs W = {w}, and a read needs R = {r}.",
+        count = n
+    );
+    let panel = Panel::new("replicas", title, Figure::Sets(quorum_sets(run, focus)))
+        .priority(PanelPriority::High)
+        .past_unless(!focus.is_past)
+        .note(note);
+
+    let (Some(write), Some(read)) = (focus.write, focus.read) else { return panel };
+    if !write.is_complete() || !read.is_complete() {
+        return panel;
+    }
+    let overlap = intersection(write.quorum, read.quorum);
+    if overlap.is_empty() {
+        panel.verdict(Tone::Rejection, tr!(run, "The quorums do not overlap").to_owned())
+    } else {
+        let nodes = names(overlap.iter());
+        panel.verdict(Tone::Success, tr!(run, "The quorums overlap at {nodes}"))
+    }
+}
+
+/// The quorums of the write and the read, over the nodes that are involved in them.
+fn quorum_sets(run: &DiagramSource<'_>, focus: &Focus<'_>) -> Sets {
+    // A sloppy quorum can involve nodes other than the replicas.
+    let mut nodes = focus.replicas;
+    let mut sets = Vec::new();
+    for access in [focus.write, focus.read].into_iter().flatten() {
+        let set = quorum(run, access);
+        let requests = set.arrows.iter().filter(|arrow| arrow.transit.from == access.coordinator);
+        let contacted = requests.map(|arrow| arrow.transit.to).collect();
+        nodes = nodes.union(contacted).union(access.quorum);
+        sets.push(set);
+    }
+
     // Keep the write's coordinator on the side of its quorum, so that fewer arrows cross.
-    if write.is_some_and(|write| write.quorum.first() > nodes.first()) {
+    if focus.write.is_some_and(|write| write.quorum.first() > nodes.first()) {
         sets.reverse();
     }
-    let sets =
-        Sets { members: nodes.iter().map(|node| (node, stored(run, node, key))).collect(), sets };
-    let Settings { n, w, r, .. } = settings;
-    let mut panel = Panel::new("replicas", tr!(run, "Replicas of {key}"), Figure::Sets(sets))
-        .priority(PanelPriority::High)
-        .past_unless(accesses.last().is_none_or(|access| access.end.is_none()))
-        .note(tr!(
-            run,
-            "N = {count} replica. A write needs W = {w}, and a read needs R = {r}."
-                | "N = {count} replicas. A write needs W = {w}, and a read needs R = {r}.",
-            count = n
-        ));
-    if let Some((write, read)) =
-        write.zip(read).filter(|(write, read)| write.end.is_some() && read.end.is_some())
-    {
-        let overlap = intersection(write.quorum, read.quorum);
-        let nodes = names(overlap.iter());
-        panel = if overlap.is_empty() {
-            panel.verdict(Tone::Rejection, tr!(run, "The quorums do not overlap").to_owned())
-        } else {
-            panel.verdict(Tone::Success, tr!(run, "The quorums overlap at {nodes}"))
-        };
-    }
-    let panels = [
-        Some(panel),
-        read.and_then(|read| responses(run, read)),
-        write
-            .filter(|write| write.end.is_some())
-            .and_then(|write| possible_quorums(run, replicas, write, read)),
-        history(run, &accesses),
-        Some(storage(run, key)),
-    ];
-    panels.into_iter().flatten().collect()
+
+    let members = nodes.iter().map(|node| (node, stored(run, node, focus.key))).collect();
+    Sets { members, sets }
 }
 
 fn stamps(run: &DiagramSource<'_>, versions: &Versions) -> String {
