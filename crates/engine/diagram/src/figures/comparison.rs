@@ -1,7 +1,7 @@
 //! Draws the candidates of a decision.
 
 use quorate_core::diagrams::{Candidate, Comparison, Look, Tile};
-use quorate_core::{Tone, tr};
+use quorate_core::{NodeId, Tone, tr};
 
 use super::canvas::{Canvas, area};
 use super::colors::colored;
@@ -13,9 +13,34 @@ use crate::{Area, Outline, Point};
 
 /// A wider cell wraps if the table does not fit.
 const WRAP_WIDTH: f64 = 90.0;
+/// Two lines are rarely equal, so a wrapped text keeps this fraction of its width.
+const WRAPPED_FRACTION_MIN: f64 = 0.6;
+const COLUMN_WIDTH_MIN: f64 = 28.0;
+const DISC_WIDTH: f64 = 32.0;
 const CANDIDATES_MAX: usize = 9;
 const RELATION_HEIGHT: f64 = 18.0;
 const INSET: f64 = 10.0;
+/// The space at the right edge for the check mark of a picked candidate.
+const CHECK_MARK_WIDTH: f64 = 18.0;
+const COLUMN_GAP: f64 = 6.0;
+const HEADING_HEIGHT: f64 = 16.0;
+const WRAPPED_HEADING_HEIGHT: f64 = 31.0;
+/// The distance between the headings and the first row.
+const HEADING_GAP: f64 = 7.0;
+const ROW_GAP: f64 = 4.0;
+const RULE_INSET: f64 = 6.0;
+/// The minimum distances between the tops of two rows.
+const COMPACT_PITCH_MIN: f64 = 24.0;
+const PITCH_MIN: f64 = 28.0;
+const WRAPPED_PITCH_MIN: f64 = 35.0;
+const NATURAL_PITCH: f64 = 38.0;
+const PITCH_MAX: f64 = 64.0;
+const FONT_SIZE: f64 = 13.0;
+/// A table uses a larger font from this pitch, if its columns are stretched beyond this scale.
+const LARGE_FONT_PITCH: f64 = 44.0;
+const LARGE_FONT_SCALE: f64 = 1.25;
+const LARGE_FONT_SIZE: f64 = 15.0;
+const FOOTER_LINE_HEIGHT: f64 = 22.0;
 
 fn cell(candidate: &Candidate, column: usize) -> &str {
     match column.checked_sub(1) {
@@ -25,25 +50,38 @@ fn cell(candidate: &Candidate, column: usize) -> &str {
     }
 }
 
+/// The width that a text needs. If `wrap` is set, a text that is wider takes two lines.
+fn text_width(canvas: &Canvas<'_>, text: &str, wrap: Option<f64>) -> f64 {
+    let one_line = canvas.measure(Pen::NOTE, text);
+    let Some(limit) = wrap else { return one_line };
+    let two_lines = one_line.min(limit).max(WRAPPED_FRACTION_MIN * one_line);
+
+    // An ASCII word is never split between the lines.
+    let words = text.split(' ').filter(|word| word.is_ascii());
+    words.map(|word| canvas.measure(Pen::NOTE, word)).fold(two_lines, f64::max)
+}
+
 /// The width of each column. If `wrap` is set, cells that are wider take two lines.
 fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wrap: Option<f64>) -> Vec<f64> {
-    let measure = |text: &str, limit: f64| {
-        let width = canvas.measure(Pen::NOTE, text);
-        let words =
-            text.split(' ').filter(|it| it.is_ascii()).map(|it| canvas.measure(Pen::NOTE, it));
-        if wrap.is_some() { words.fold(width.min(limit).max(0.6 * width), f64::max) } else { width }
-    };
-    let widths = comparison.headings.iter().enumerate().map(|(column, heading)| {
-        let cells =
-            comparison.candidates.iter().map(|it| measure(cell(it, column), wrap.unwrap_or(0.0)));
-        let relation = column.checked_sub(1).and_then(|it| comparison.relations.get(it));
-        let cells = cells.chain(relation.map(|it| canvas.measure(Pen::NOTE, &it.text)));
-        cells.fold(measure(heading, 0.0).max(28.0), f64::max) + INSET
-    });
-    let mut widths: Vec<_> = widths.collect();
+    // As soon as cells wrap, the headings wrap as tightly as they can.
+    let heading_wrap = wrap.map(|_| 0.0);
+    let mut widths = Vec::new();
+    for (column, heading) in comparison.headings.iter().enumerate() {
+        let mut width = text_width(canvas, heading, heading_wrap).max(COLUMN_WIDTH_MIN);
+        for candidate in &comparison.candidates {
+            width = width.max(text_width(canvas, cell(candidate, column), wrap));
+        }
+        if let Some(field) = column.checked_sub(1)
+            && let Some(relation) = comparison.relations.get(field)
+        {
+            width = width.max(canvas.measure(Pen::NOTE, &relation.text));
+        }
+        widths.push(width + INSET);
+    }
+
     // However long the other cells are, the first column keeps room for a node's disc.
     if let [first, rest @ ..] = &mut widths[..] {
-        *first = first.max(rest.iter().sum::<f64>() * 32.0 / canvas.width);
+        *first = first.max(rest.iter().sum::<f64>() * DISC_WIDTH / canvas.width);
     }
     widths
 }
@@ -53,100 +91,360 @@ pub(super) fn demand(canvas: &Canvas<'_>, comparison: &Comparison) -> f64 {
     widths(canvas, comparison, Some(WRAP_WIDTH)).iter().sum::<f64>() + 40.0
 }
 
-/// The candidates for which there is room, each with its row number.
-fn visible<'a>(canvas: &Canvas<'_>, candidates: &'a [Candidate]) -> Vec<(usize, &'a Candidate)> {
-    let mut shown: Vec<_> = (1_usize..).zip(candidates).collect();
-    let is_needed = |(number, it): &(usize, &Candidate)| {
-        canvas.is_named(0, &it.name) || canvas.is_named(0, &format!("row-{number}"))
-    };
-    while shown.len() > CANDIDATES_MAX {
-        let optional = (0..shown.len()).filter(|it| !is_needed(&shown[*it]));
-        let Some(index) = optional.max_by_key(|it| !shown[*it].1.wins) else { break };
-        shown.remove(index);
-    }
-    shown
+/// A candidate for which there is room.
+#[derive(Clone, Copy)]
+struct Row<'a> {
+    /// The candidate's position among all candidates, from 1.
+    number: usize,
+    candidate: &'a Candidate,
 }
 
+impl Row<'_> {
+    /// The ID by which a lesson can refer to the row without knowing the candidate's name.
+    fn alias(self) -> String {
+        format!("row-{}", self.number)
+    }
+}
+
+/// Omits surplus rows from the end, losers first, but never a row that a lesson names.
+fn visible_rows<'a>(canvas: &Canvas<'_>, candidates: &'a [Candidate]) -> Vec<Row<'a>> {
+    let mut rows: Vec<_> =
+        (1..).zip(candidates).map(|(number, candidate)| Row { number, candidate }).collect();
+    let is_named =
+        |row: Row<'_>| canvas.is_named(0, &row.candidate.name) || canvas.is_named(0, &row.alias());
+    while rows.len() > CANDIDATES_MAX {
+        let optional = (0..rows.len()).filter(|&index| !is_named(rows[index]));
+        let Some(index) = optional.max_by_key(|&index| !rows[index].candidate.wins) else { break };
+        rows.remove(index);
+    }
+    rows
+}
+
+/// Draws a table with a row for each candidate, and check marks beside those that were picked.
 pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
-    let Comparison { headings, candidates, deciding_field, relations, tones } = comparison;
-    let shown = visible(canvas, candidates);
-    let has_winner = candidates.iter().any(|it| it.wins);
-    let available = canvas.width - INSET - 18.0 * f64::from(has_winner);
-    // Cells wrap as tightly as they can before any heading is cut.
-    let fits =
-        |wrap: &Option<f64>| widths(canvas, comparison, *wrap).iter().sum::<f64>() <= available;
-    let wrap = [None, Some(WRAP_WIDTH)].into_iter().find(fits).unwrap_or(Some(0.0));
-    let (wraps, widths) = (wrap.is_some(), widths(canvas, comparison, wrap));
-    let scale = available / widths.iter().sum::<f64>();
-    let column_in = |column: usize, row: Area| {
-        let left = INSET + widths[..column].iter().sum::<f64>() * scale;
-        Area { left, right: left + widths[column] * scale - 6.0, ..row }
-    };
-    let is_cut = |column, text: &str| {
-        canvas.measure(Pen::NOTE, text) > column_in(column, Area::default()).width()
-    };
-    let has_long_cell =
-        shown.iter().any(|row| (0..widths.len()).any(|it| is_cut(it, cell(row.1, it))));
-    let has_long_heading = headings.iter().enumerate().any(|it| is_cut(it.0, it.1));
-    let head = area(0.0, canvas.y, canvas.width, if has_long_heading { 31.0 } else { 16.0 });
-    canvas.y = head.bottom + 7.0;
-    let omitted = candidates.len() - shown.len();
-    let single = if canvas.is_compact { 24.0 } else { 28.0 };
-    let min = if has_long_cell { 35.0 } else { single };
-    let is_related = !relations.is_empty() && matches!(shown[..], [(1, _), (2, _), ..]);
-    let gap = RELATION_HEIGHT * f64::from(is_related);
-    // A panel's own legend says more precisely what a check mark means.
-    let has_key = canvas.panel.legend.is_empty() && !canvas.is_compact && has_winner;
-    let footer = 22.0 * (f64::from(omitted > 0) + f64::from(has_key));
-    let pitch = canvas.stretch(gap + footer, shown.len(), [min, 38.0, 64.0]);
-    let size = if pitch >= 44.0 && scale > 1.25 && !wraps { 15.0 } else { 13.0 };
-    let decides = |column| deciding_field.is_some_and(|field| field + 1 == column);
-    for (column, heading) in headings.iter().enumerate() {
-        let pen = if decides(column) { Pen::LABEL.toned(Tone::Leader) } else { Pen::NOTE };
-        canvas.block(pen.start(), column_in(column, head), heading, "");
-        let bounds = Area { bottom: canvas.y + gap + pitch * shown.len() as f64 - 4.0, ..head };
-        canvas.name(
-            &format!("column/{column}"),
-            narrowed(column_in(column, bounds), -2.0),
-            Outline::Tint,
-            heading,
-        );
-    }
-    let top = canvas.y + gap;
-    for (column, tile) in (1..headings.len()).zip(relations).filter(|_| is_related) {
-        let pair = area(0.0, canvas.y, 0.0, 2.0 * pitch + gap - 4.0);
-        draw_relation(canvas, column, &headings[column], tile, column_in(column, pair));
-    }
-    for &(number, candidate) in &shown {
-        let row = area(0.0, canvas.y, canvas.width, pitch - 4.0);
-        let cells = (0..headings.len()).map(|column| {
-            let pen =
-                if column == 0 || is_related || decides(column) { Pen::bold } else { Pen::regular };
-            let tone =
-                tones.iter().find(|it| (it.0, Some(it.1)) == (number - 1, column.checked_sub(1)));
-            (
-                column_in(column, row),
-                tone.map_or(pen(size), |it| Pen::bold(size).toned(it.2)).start(),
-            )
-        });
-        if !(candidate.wins || is_related && number == 2) {
-            canvas.rule(6.0, row.right - 6.0, row.top - 2.0);
-        }
-        draw_candidate(canvas, headings, (number, candidate), row, &cells.collect::<Vec<_>>());
-        canvas.y += pitch + gap * f64::from(number == 1);
-    }
-    canvas.section.rows.insert(0, headings.iter().map(|text| Cell::with_text(text)).collect());
-    draw_dividers(canvas, &shown, top, pitch);
-    draw_footer(canvas, has_key, omitted);
+    let rows = visible_rows(canvas, &comparison.candidates);
+    let columns = Columns::fit(canvas, comparison);
+    let footer = Footer::new(canvas, comparison, rows.len());
+
+    // The rows share the height that the headings and the footer leave.
+    let heading_height = columns.heading_height(canvas, &comparison.headings);
+    let heading_line = area(0.0, canvas.y, canvas.width, heading_height);
+    canvas.y = heading_line.bottom + HEADING_GAP;
+    let table = Table::new(canvas, comparison, rows, columns, footer.height());
+
+    table.draw_headings(canvas, heading_line);
+    table.draw_relations(canvas);
+    table.draw_rows(canvas);
+    table.draw_divider(canvas);
+    footer.draw(canvas);
+
+    // The text alternative has the same headings.
+    let headings = comparison.headings.iter().map(|heading| Cell::with_text(heading));
+    canvas.section.rows.insert(0, headings.collect());
 }
 
-fn draw_footer(canvas: &mut Canvas<'_>, has_key: bool, omitted: usize) {
-    if has_key {
-        canvas.legend(&[(Look::Solid(Tone::Leader), format!("✓ {}", tr!(canvas.run, "picked")))]);
+fn has_winner(comparison: &Comparison) -> bool {
+    comparison.candidates.iter().any(|candidate| candidate.wins)
+}
+
+/// The horizontal layout. Column 0 names the candidates, and the others hold their fields.
+struct Columns {
+    natural_widths: Vec<f64>,
+    /// The factor by which the natural widths are stretched or shrunk to fill the panel.
+    scale: f64,
+    /// True if the widths assume that long cells take two lines.
+    wraps: bool,
+}
+
+impl Columns {
+    /// Fills the width of the panel. Cells wrap as tightly as they can before any heading is cut.
+    fn fit(canvas: &Canvas<'_>, comparison: &Comparison) -> Self {
+        let check_mark_width = if has_winner(comparison) { CHECK_MARK_WIDTH } else { 0.0 };
+        let available = canvas.width - INSET - check_mark_width;
+        let fits = |wrap| widths(canvas, comparison, wrap).iter().sum::<f64>() <= available;
+        let wrap = if fits(None) {
+            None
+        } else if fits(Some(WRAP_WIDTH)) {
+            Some(WRAP_WIDTH)
+        } else {
+            Some(0.0)
+        };
+
+        let natural_widths = widths(canvas, comparison, wrap);
+        let scale = available / natural_widths.iter().sum::<f64>();
+        Self { natural_widths, scale, wraps: wrap.is_some() }
     }
-    if let count @ 1.. = omitted {
-        canvas.remark(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
+
+    fn count(&self) -> usize {
+        self.natural_widths.len()
     }
+
+    /// The part of `line` that belongs to a column.
+    fn bounds(&self, column: usize, line: Area) -> Area {
+        let left = INSET + self.natural_widths[..column].iter().sum::<f64>() * self.scale;
+        let right = left + self.natural_widths[column] * self.scale - COLUMN_GAP;
+        Area { left, right, ..line }
+    }
+
+    /// True if the text is too wide for one line of the column.
+    fn needs_two_lines(&self, canvas: &Canvas<'_>, column: usize, text: &str) -> bool {
+        canvas.measure(Pen::NOTE, text) > self.bounds(column, Area::default()).width()
+    }
+
+    fn heading_height(&self, canvas: &Canvas<'_>, headings: &[String]) -> f64 {
+        let is_long = |column| self.needs_two_lines(canvas, column, &headings[column]);
+        if (0..self.count()).any(is_long) { WRAPPED_HEADING_HEIGHT } else { HEADING_HEIGHT }
+    }
+
+    /// The smallest pitch at which every cell is legible.
+    fn pitch_min(&self, canvas: &Canvas<'_>, rows: &[Row<'_>]) -> f64 {
+        let has_long_cell = |row: &Row<'_>| {
+            (0..self.count())
+                .any(|column| self.needs_two_lines(canvas, column, cell(row.candidate, column)))
+        };
+        if rows.iter().any(has_long_cell) {
+            WRAPPED_PITCH_MIN
+        } else if canvas.is_compact {
+            COMPACT_PITCH_MIN
+        } else {
+            PITCH_MIN
+        }
+    }
+}
+
+/// The remarks below the table.
+struct Footer {
+    explains_check_mark: bool,
+    omitted_rows: usize,
+}
+
+impl Footer {
+    fn new(canvas: &Canvas<'_>, comparison: &Comparison, visible_rows: usize) -> Self {
+        // A panel's own legend says more precisely what a check mark means.
+        let explains_check_mark =
+            has_winner(comparison) && canvas.panel.legend.is_empty() && !canvas.is_compact;
+        Self { explains_check_mark, omitted_rows: comparison.candidates.len() - visible_rows }
+    }
+
+    fn height(&self) -> f64 {
+        let lines = u8::from(self.explains_check_mark) + u8::from(self.omitted_rows > 0);
+        FOOTER_LINE_HEIGHT * f64::from(lines)
+    }
+
+    fn draw(&self, canvas: &mut Canvas<'_>) {
+        if self.explains_check_mark {
+            let meaning = format!("✓ {}", tr!(canvas.run, "picked"));
+            canvas.legend(&[(Look::Solid(Tone::Leader), meaning)]);
+        }
+        if let count @ 1.. = self.omitted_rows {
+            canvas.remark(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
+        }
+    }
+}
+
+/// A comparison that has been laid out.
+struct Table<'a> {
+    comparison: &'a Comparison,
+    rows: Vec<Row<'a>>,
+    columns: Columns,
+    /// The top of the first row.
+    top: f64,
+    /// The distance between the tops of two rows.
+    pitch: f64,
+    /// True if the relations between the first two candidates are shown between their rows.
+    has_relations: bool,
+    /// The extra space between those rows, which is 0 without relations.
+    relation_height: f64,
+    font_size: f64,
+}
+
+impl<'a> Table<'a> {
+    /// Divides the unused height, less `footer_height`, among the rows.
+    fn new(
+        canvas: &Canvas<'_>,
+        comparison: &'a Comparison,
+        rows: Vec<Row<'a>>,
+        columns: Columns,
+        footer_height: f64,
+    ) -> Self {
+        let shows_first_two =
+            matches!(rows[..], [Row { number: 1, .. }, Row { number: 2, .. }, ..]);
+        let has_relations = shows_first_two && !comparison.relations.is_empty();
+        let relation_height = if has_relations { RELATION_HEIGHT } else { 0.0 };
+
+        let pitches = [columns.pitch_min(canvas, &rows), NATURAL_PITCH, PITCH_MAX];
+        let pitch = canvas.stretch(relation_height + footer_height, rows.len(), pitches);
+
+        let is_roomy =
+            pitch >= LARGE_FONT_PITCH && columns.scale > LARGE_FONT_SCALE && !columns.wraps;
+        let font_size = if is_roomy { LARGE_FONT_SIZE } else { FONT_SIZE };
+        let top = canvas.y;
+        Self { comparison, rows, columns, top, pitch, has_relations, relation_height, font_size }
+    }
+
+    /// True if the column holds the field that decided the comparison.
+    fn is_deciding(&self, column: usize) -> bool {
+        self.comparison.deciding_field.is_some_and(|field| field + 1 == column)
+    }
+
+    /// Draws the headings, and lets lessons highlight each whole column.
+    fn draw_headings(&self, canvas: &mut Canvas<'_>, line: Area) {
+        let bottom =
+            self.top + self.relation_height + self.pitch * self.rows.len() as f64 - ROW_GAP;
+        for (column, heading) in self.comparison.headings.iter().enumerate() {
+            let bounds = self.columns.bounds(column, line);
+            let pen =
+                if self.is_deciding(column) { Pen::LABEL.toned(Tone::Leader) } else { Pen::NOTE };
+            canvas.block(pen.start(), bounds, heading, "");
+
+            let whole_column = narrowed(Area { bottom, ..bounds }, -2.0);
+            canvas.name(&format!("column/{column}"), whole_column, Outline::Tint, heading);
+        }
+    }
+
+    /// Draws how each field of the first candidate relates to that of the second.
+    fn draw_relations(&self, canvas: &mut Canvas<'_>) {
+        if !self.has_relations {
+            return;
+        }
+        let Comparison { headings, relations, .. } = self.comparison;
+        let both_rows = area(0.0, self.top, 0.0, 2.0 * self.pitch + self.relation_height - ROW_GAP);
+        for (column, relation) in (1..headings.len()).zip(relations) {
+            let pair = self.columns.bounds(column, both_rows);
+            draw_relation(canvas, column, &headings[column], relation, pair);
+        }
+    }
+
+    /// Draws the rows, and advances the canvas past them.
+    fn draw_rows(&self, canvas: &mut Canvas<'_>) {
+        for &row in &self.rows {
+            let bounds = area(0.0, canvas.y, canvas.width, self.pitch - ROW_GAP);
+
+            // A rule would touch the box of a winner, or cross the relations.
+            let follows_relations = self.has_relations && row.number == 2;
+            if !row.candidate.wins && !follows_relations {
+                canvas.rule(RULE_INSET, bounds.right - RULE_INSET, bounds.top - ROW_GAP / 2.0);
+            }
+            self.draw_candidate(canvas, row, bounds);
+
+            let gap_below = if row.number == 1 { self.relation_height } else { 0.0 };
+            canvas.y += self.pitch + gap_below;
+        }
+    }
+
+    /// Draws a row as one element, and adds it to the text alternative.
+    fn draw_candidate(&self, canvas: &mut Canvas<'_>, row: Row<'_>, bounds: Area) {
+        let candidate = row.candidate;
+        let phrases = self.phrases(canvas, candidate);
+        let description = phrases.join(", ");
+
+        let first_line = canvas.description.len();
+        canvas.element(&candidate.name, bounds, &description, |canvas| {
+            canvas.name(&row.alias(), bounds, Outline::Box, &description);
+            if candidate.wins {
+                draw_winner_box(canvas, bounds, &description);
+            }
+            if let Some(node) = candidate.node {
+                self.draw_node(canvas, node, bounds);
+            }
+            for (column, phrase) in phrases.iter().enumerate().take(self.columns.count()) {
+                self.draw_cell(canvas, row, column, bounds, phrase);
+            }
+        });
+
+        // In the text alternative, cells replace the row's line, except for its highlight numbers.
+        let mut cells: Vec<_> = values(candidate)
+            .take(self.columns.count())
+            .map(|text| Cell::with_text(text))
+            .collect();
+        if let Some(first) = cells.first_mut() {
+            let picked = if candidate.wins { tr!(canvas.run, "picked") } else { "" };
+            let name = [candidate.name.clone(), picked.to_owned()];
+            let text = join_phrases(canvas.run.language, &name);
+            *first = Cell { text, ..canvas.cell_from(first_line, description) };
+        }
+        canvas.section.rows.push(cells);
+    }
+
+    /// Describes each cell of a row as "heading: value", and then says if the row was picked.
+    fn phrases(&self, canvas: &Canvas<'_>, candidate: &Candidate) -> Vec<String> {
+        let cells = self.comparison.headings.iter().zip(values(candidate));
+        let mut phrases: Vec<_> =
+            cells.map(|(heading, value)| format!("{heading}: {value}")).collect();
+        if candidate.wins {
+            phrases.push(tr!(canvas.run, "picked").to_owned());
+        }
+        phrases
+    }
+
+    /// Draws a node's disc in the first column, as large as the row and the column allow.
+    fn draw_node(&self, canvas: &mut Canvas<'_>, node: NodeId, line: Area) {
+        let width =
+            if self.columns.count() > 0 { self.columns.bounds(0, line).width() } else { 0.0 };
+        let radius = (line.height().min(width + 10.0) / 2.0 - 3.0).clamp(10.0, 17.0);
+        canvas.node(node, Point::new(INSET - 4.0 + radius, line.center().y), radius);
+    }
+
+    /// Draws the text of a cell. Lessons can highlight a field under either ID of its row.
+    fn draw_cell(
+        &self,
+        canvas: &mut Canvas<'_>,
+        row: Row<'_>,
+        column: usize,
+        line: Area,
+        description: &str,
+    ) {
+        let text = cell(row.candidate, column);
+        let pen = self.pen(row, column).start();
+        let bounds = self.columns.bounds(column, line);
+        canvas.block(pen, bounds, text, "");
+        if column == 0 {
+            return;
+        }
+
+        let width = canvas.measure(pen, text).min(bounds.width());
+        let height = (line.height() - 4.0).min(32.0);
+        let outline = area(bounds.left - 4.0, line.center().y - height / 2.0, width + 8.0, height);
+        for id in [&row.candidate.name, &row.alias()] {
+            canvas.name(&format!("{id}/{column}"), outline, Outline::Box, description);
+        }
+    }
+
+    /// Names, colored values and the values that were compared are bold.
+    fn pen(&self, row: Row<'_>, column: usize) -> Pen {
+        for &(candidate, field, tone) in &self.comparison.tones {
+            if candidate == row.number - 1 && Some(field) == column.checked_sub(1) {
+                return Pen::bold(self.font_size).toned(tone);
+            }
+        }
+        if column == 0 || self.has_relations || self.is_deciding(column) {
+            Pen::bold(self.font_size)
+        } else {
+            Pen::regular(self.font_size)
+        }
+    }
+
+    /// The order of the candidates can matter, so the sides are divided only if they are adjacent.
+    fn draw_divider(&self, canvas: &mut Canvas<'_>) {
+        if let [index] = canvas.boundaries(self.rows.iter().map(|row| row.candidate.node))[..]
+            && !canvas.is_healed()
+        {
+            let y = self.top + self.relation_height + self.pitch * index as f64 - ROW_GAP / 2.0;
+            canvas.divider(Point::new(0.0, y), Point::new(canvas.width, y));
+        }
+    }
+}
+
+/// The name of a candidate, followed by its fields.
+fn values(candidate: &Candidate) -> impl Iterator<Item = &String> {
+    [&candidate.name].into_iter().chain(&candidate.fields)
+}
+
+/// Tints the row of a picked candidate, and puts a check mark at its end.
+fn draw_winner_box(canvas: &mut Canvas<'_>, row: Area, description: &str) {
+    canvas.name("winner", row, Outline::Box, description);
+    canvas.rect(&colored("fig-winner", canvas.panel_color()), row, 7.0);
+    canvas.check_mark(Point::new(row.right - 13.0, row.center().y));
 }
 
 /// Draws a relation in the middle of `pair`, the cells of the two values.
@@ -171,65 +469,4 @@ fn draw_relation(canvas: &mut Canvas<'_>, column: usize, heading: &str, tile: &T
             );
         },
     );
-}
-
-/// The order of the candidates can matter, so the sides are divided only if they are adjacent.
-fn draw_dividers(canvas: &mut Canvas<'_>, shown: &[(usize, &Candidate)], top: f64, pitch: f64) {
-    if let [index] = canvas.boundaries(shown.iter().map(|it| it.1.node))[..]
-        && !canvas.is_healed()
-    {
-        let y = top + pitch * index as f64 - 2.0;
-        canvas.divider(Point::new(0.0, y), Point::new(canvas.width, y));
-    }
-}
-
-fn draw_candidate(
-    canvas: &mut Canvas<'_>,
-    headings: &[String],
-    (number, candidate): (usize, &Candidate),
-    row: Area,
-    cells: &[(Area, Pen)],
-) {
-    let values = [&candidate.name].into_iter().chain(&candidate.fields);
-    let mut parts: Vec<_> = headings
-        .iter()
-        .zip(values.clone())
-        .map(|(name, value)| format!("{name}: {value}"))
-        .collect();
-    parts.extend(candidate.wins.then(|| tr!(canvas.run, "picked").to_owned()));
-    let description = parts.join(", ");
-    let alias = format!("row-{number}");
-    let y = row.center().y;
-    let start = canvas.description.len();
-    canvas.element(&candidate.name, row, &description, |canvas| {
-        canvas.name(&alias, row, Outline::Box, &description);
-        if candidate.wins {
-            canvas.name("winner", row, Outline::Box, &description);
-            canvas.rect(&colored("fig-winner", canvas.panel_color()), row, 7.0);
-            canvas.check_mark(Point::new(row.right - 13.0, y));
-        }
-        if let Some(node) = candidate.node {
-            let width = cells.first().map_or(0.0, |it| it.0.width());
-            let radius = (row.height().min(width + 10.0) / 2.0 - 3.0).clamp(10.0, 17.0);
-            canvas.node(node, Point::new(INSET - 4.0 + radius, y), radius);
-        }
-        for (column, (&(bounds, pen), part)) in cells.iter().zip(&parts).enumerate() {
-            let text = cell(candidate, column);
-            canvas.block(pen, bounds, text, "");
-            let width = canvas.measure(pen, text).min(bounds.width());
-            let height = (row.height() - 4.0).min(32.0);
-            let bounds = area(bounds.left - 4.0, y - height / 2.0, width + 8.0, height);
-            for id in [&candidate.name, &alias].into_iter().filter(|_| column > 0) {
-                canvas.name(&format!("{id}/{column}"), bounds, Outline::Box, part);
-            }
-        }
-    });
-    let mut texts: Vec<_> = values.take(headings.len()).map(|text| Cell::with_text(text)).collect();
-    // The cells replace the row's line, except for its highlight numbers.
-    if let Some(first) = texts.first_mut() {
-        let picked = parts.pop().filter(|_| candidate.wins).unwrap_or_default();
-        let text = join_phrases(canvas.run.language, &[candidate.name.clone(), picked]);
-        *first = Cell { text, ..canvas.cell_from(start, description) };
-    }
-    canvas.section.rows.push(texts);
 }
