@@ -5,8 +5,8 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{NodeId, SortedMap, Tone, tr};
 
-use super::diagrams::{Conversation, Hop};
-use crate::anti_entropy::message::{Message, last_digits};
+use super::diagrams::{Conversation, Hop, digits};
+use crate::anti_entropy::message::Message;
 use crate::anti_entropy::node::AntiEntropy;
 use crate::anti_entropy::state::{Content, Disk, Item};
 use crate::anti_entropy::tree::{DEPTH, Tree, leaf};
@@ -69,6 +69,7 @@ pub(super) fn trees(run: &DiagramSource<'_>, conversation: Option<&Conversation<
         )
 }
 
+/// A site's current tree, with the messages that the site sent in the exchange.
 fn tree(
     run: &DiagramSource<'_>,
     owner: NodeId,
@@ -76,62 +77,133 @@ fn tree(
     hops: &[Hop<'_>],
     compared: &Comparisons,
 ) -> diagrams::Tree {
-    let disk = run.cluster::<AntiEntropy>().durable(owner);
-    let items: Vec<&Item> = disk.into_iter().flat_map(Disk::live_items).collect();
-    let current = Tree::from_items(items.iter().copied());
-    let first_step = start
-        .into_iter()
-        .chain(hops.iter().filter_map(|hop| hop.step))
-        .find(|step| step.node == owner);
-    let earlier = first_step
-        .and_then(snapshot)
-        .map(|stored| Tree::from_items(stored.items.iter().filter(|item| item.is_live())));
-    let digits = |hash| format!("{:04}", last_digits(hash));
-    let hash = |level, index| {
-        let now = current.hash(level, index);
-        if earlier.as_ref().is_some_and(|tree| tree.hash(level, index) != now) {
-            return Tile::new(Look::Pending(Tone::Request), digits(now));
+    let site = SiteTree::new(run, owner, tree_at_start(owner, start, hops), compared);
+    let levels = site.levels();
+
+    // Each hop descends one level. A reply to the entries has no level of its own.
+    let mut arrows = Vec::new();
+    for (level, hop) in hops.iter().enumerate().take(levels.len()) {
+        if hop.transit.from == owner {
+            arrows.push((level, arrow(run, hop, compared)));
         }
-        let Some(&Compared { sender, sent, own }) = compared.get(&(level, index)) else {
-            return Tile::new(Look::Plain, digits(now));
+    }
+
+    // The exchange skips everything below a hash that matches.
+    let mut shaded = Vec::new();
+    for &(level, index) in compared.keys() {
+        if level < DEPTH && matches!(site.status(level, index), HashStatus::Matches(_)) {
+            let count = site.items_below(level, index).count();
+            let caption = tr!(run, "{count} key skipped" | "{count} keys skipped");
+            shaded.push((level.into(), index.into(), caption));
+        }
+    }
+
+    let note = tr!(run, "{count} key stored" | "{count} keys stored", count = site.items.len());
+    diagrams::Tree { owner, note, levels, arrows, shaded }
+}
+
+/// A site's tree at its first step in the exchange, if it has taken one.
+fn tree_at_start(owner: NodeId, start: Option<&Step>, hops: &[Hop<'_>]) -> Option<Tree> {
+    let mut steps = start.into_iter().chain(hops.iter().filter_map(|hop| hop.step));
+    let first_step = steps.find(|step| step.node == owner)?;
+    let live_items = snapshot(first_step)?.items.iter().filter(|item| item.is_live());
+    Some(Tree::from_items(live_items))
+}
+
+/// What the exchange says about one hash of a site's tree. Each case holds the value to show.
+#[derive(Clone, Copy)]
+enum HashStatus {
+    NotCompared(u64),
+    Matches(u64),
+    Differs(u64),
+    /// The hash has changed since the site joined the exchange, so any comparison is outdated.
+    Changed(u64),
+}
+
+impl HashStatus {
+    const fn look(self) -> Look {
+        match self {
+            Self::NotCompared(_) => Look::Plain,
+            Self::Matches(_) => Look::Solid(Tone::Success),
+            Self::Differs(_) => Look::Solid(Tone::Rejection),
+            Self::Changed(_) => Look::Pending(Tone::Request),
+        }
+    }
+
+    fn tile(self) -> Tile {
+        let signed = |sign: char, hash| {
+            Tile::new(self.look(), format!("{sign}{}", digits(hash))).symbol(sign)
         };
-        let (tone, sign) =
-            if sent == own { (Tone::Success, '=') } else { (Tone::Rejection, '≠') };
-        let hash = digits(if sender == owner { sent } else { own });
-        Tile::new(Look::Solid(tone), format!("{sign}{hash}")).symbol(sign)
-    };
-    let below = |level: u8, index: u8| {
-        items.iter().filter(move |item| leaf(item.key) >> (DEPTH - level) == index)
-    };
-    let keys = |index| {
-        let mut entries =
-            below(DEPTH, index).map(|item| format!("{}={}", item.key, names(item.value())));
-        let Some(first) = entries.next() else { return Tile::new(Look::Empty, "") };
-        let look = Some(hash(DEPTH, index).look).filter(|look| *look != Look::Solid(Tone::Success));
-        Tile::new(look.unwrap_or(Look::Plain), first).note(entries.collect::<Vec<_>>().join(" "))
-    };
-    let mut levels: Vec<Vec<_>> = (0..=DEPTH)
-        .map(|level| (0..1 << level).map(|index| hash(level, index)).collect())
-        .collect();
-    levels.push((0..1 << DEPTH).map(keys).collect());
-    let skipped = compared.keys().filter(|(level, index)| {
-        *level < DEPTH && hash(*level, *index).look == Look::Solid(Tone::Success)
-    });
-    let shaded = skipped.map(|&(level, index)| {
-        let count = below(level, index).count();
-        (level.into(), index.into(), tr!(run, "{count} key skipped" | "{count} keys skipped"))
-    });
-    // A reply to the entries has no level of its own.
-    let sent =
-        hops.iter().take(levels.len()).enumerate().filter(|(_, hop)| hop.transit.from == owner);
-    let arrows = sent.map(|(level, hop)| (level, arrow(run, hop, compared))).collect();
-    let count = items.len();
-    diagrams::Tree {
-        owner,
-        note: tr!(run, "{count} key stored" | "{count} keys stored"),
-        levels,
-        arrows,
-        shaded: shaded.collect(),
+        match self {
+            Self::NotCompared(hash) | Self::Changed(hash) => Tile::new(self.look(), digits(hash)),
+            Self::Matches(hash) => signed('=', hash),
+            Self::Differs(hash) => signed('≠', hash),
+        }
+    }
+}
+
+/// A site's items and hashes, with what the exchange found out about them.
+struct SiteTree<'a> {
+    owner: NodeId,
+    items: Vec<&'a Item>,
+    current: Tree,
+    at_start: Option<Tree>,
+    compared: &'a Comparisons,
+}
+
+impl<'a> SiteTree<'a> {
+    fn new(
+        run: &DiagramSource<'a>,
+        owner: NodeId,
+        at_start: Option<Tree>,
+        compared: &'a Comparisons,
+    ) -> Self {
+        let disk = run.cluster::<AntiEntropy>().durable(owner);
+        let items: Vec<&Item> = disk.into_iter().flat_map(Disk::live_items).collect();
+        let current = Tree::from_items(items.iter().copied());
+        Self { owner, items, current, at_start, compared }
+    }
+
+    /// The hashes from the root down, followed by the items of each leaf.
+    fn levels(&self) -> Vec<Vec<Tile>> {
+        let mut levels = Vec::new();
+        for level in 0..=DEPTH {
+            levels.push((0..1 << level).map(|index| self.status(level, index).tile()).collect());
+        }
+        levels.push((0..1 << DEPTH).map(|index| self.leaf_tile(index)).collect());
+        levels
+    }
+
+    fn status(&self, level: u8, index: u8) -> HashStatus {
+        let current = self.current.hash(level, index);
+        if self.at_start.as_ref().is_some_and(|tree| tree.hash(level, index) != current) {
+            return HashStatus::Changed(current);
+        }
+        match self.compared.get(&(level, index)) {
+            None => HashStatus::NotCompared(current),
+            Some(hashes) if hashes.sent == hashes.own => HashStatus::Matches(hashes.sent),
+            Some(hashes) if hashes.sender == self.owner => HashStatus::Differs(hashes.sent),
+            Some(hashes) => HashStatus::Differs(hashes.own),
+        }
+    }
+
+    /// The items of a leaf. They stand out only if the leaf's hash differs or has changed.
+    fn leaf_tile(&self, index: u8) -> Tile {
+        let items = self.items_below(DEPTH, index);
+        let texts: Vec<_> =
+            items.map(|item| format!("{}={}", item.key, names(item.value()))).collect();
+        let Some((first, others)) = texts.split_first() else { return Tile::new(Look::Empty, "") };
+
+        let look = match self.status(DEPTH, index) {
+            HashStatus::Matches(_) => Look::Plain,
+            status => status.look(),
+        };
+        Tile::new(look, first).note(others.join(" "))
+    }
+
+    /// The items that a hash covers.
+    fn items_below(&self, level: u8, index: u8) -> impl Iterator<Item = &Item> {
+        self.items.iter().copied().filter(move |item| leaf(item.key) >> (DEPTH - level) == index)
     }
 }
 

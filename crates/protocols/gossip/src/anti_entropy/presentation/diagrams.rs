@@ -28,6 +28,13 @@ pub(super) struct Conversation<'a> {
     pub(super) hops: Vec<Hop<'a>>,
 }
 
+impl<'a> Conversation<'a> {
+    /// The step that handled the last delivered message, or else the one that started the exchange.
+    fn latest_step(&self) -> &'a Step {
+        self.hops.iter().rev().find_map(|hop| hop.step).unwrap_or(self.start)
+    }
+}
+
 /// A message of an exchange, and the last rule that it fired.
 pub(super) struct Hop<'a> {
     pub(super) transit: &'a Transit,
@@ -124,41 +131,82 @@ fn current_partner(run: &DiagramSource<'_>, site: NodeId) -> Option<NodeId> {
     })
 }
 
+/// The messages of a site's latest exchange, with its result so far.
 fn exchange(
     run: &DiagramSource<'_>,
     node: NodeId,
     conversation: Option<&Conversation<'_>>,
 ) -> Option<Panel> {
+    // Without a recorded exchange, a message in flight still identifies the partner.
     let current = current_partner(run, node);
-    let partner = conversation.map(|it| it.partner).or(current)?;
-    let hops = conversation.map_or(&[][..], |it| &it.hops);
-    let transits: Vec<_> = hops.iter().map(|hop| hop.transit).collect();
-    let uses_checksums = hops.iter().any(|hop| matches!(hop.message, Message::Checksum(..)));
-    let checksum = |node| {
-        let site = run.cluster::<AntiEntropy>().volatile(node).filter(|_| uses_checksums);
-        site.map(|site| site.checksum)
+    let (partner, hops) = match conversation {
+        Some(conversation) => (conversation.partner, &conversation.hops[..]),
+        None => (current?, &[][..]),
     };
-    let lane = |node| {
-        let digits = checksum(node).map(|checksum| format!("{:04}", last_digits(checksum)));
-        (node, digits.map_or_else(String::new, |digits| tr!(run, "checksum now {digits}")))
-    };
-    let mut figure = run.lanes(vec![lane(node), lane(partner)], &transits, &[]);
-    if let Figure::Lanes(lanes) = &mut figure {
-        for (arrow, hop) in lanes.arrows.iter_mut().zip(hops) {
-            if let Message::Checksum(checksum, _) = hop.message {
-                arrow.details.push(format!("{:04}", last_digits(*checksum)));
-            }
-        }
-    }
-    let panel = Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure)
+
+    let sites = [node, partner].map(|site| Participant::of(run, site, hops));
+    let title = tr!(run, "{node}'s exchange with {partner}");
+    let panel = Panel::new("exchange", title, exchange_lanes(run, sites, hops))
         .past_unless(current == Some(partner));
-    let step = hops.iter().rev().find_map(|hop| hop.step).or(conversation.map(|it| it.start));
-    let differ = checksum(node).zip(checksum(partner)).is_some_and(|(own, other)| own != other);
-    if differ && step.is_some_and(|step| step.fired.is(&rules::SAME)) {
+
+    // The rule's own narration would call the sites equal, although their checksums differ now.
+    let step = conversation.map(Conversation::latest_step);
+    if step.is_some_and(|step| step.fired.is(&rules::SAME))
+        && let [Some(own), Some(other)] = sites.map(|site| site.checksum)
+        && own != other
+    {
         let text = tr!(run, "The compared checksums matched, but did not cover the latest updates");
         return Some(panel.verdict(Tone::Request, text.to_owned()));
     }
     Some(panel.narrating(run, step))
+}
+
+/// One of the two sites of an exchange.
+#[derive(Clone, Copy)]
+struct Participant {
+    node: NodeId,
+    /// The current checksum, if the site is up and the exchange compares checksums.
+    checksum: Option<u64>,
+}
+
+impl Participant {
+    fn of(run: &DiagramSource<'_>, node: NodeId, hops: &[Hop<'_>]) -> Self {
+        let uses_checksums = hops.iter().any(|hop| matches!(hop.message, Message::Checksum(..)));
+        let checksum = match run.cluster::<AntiEntropy>().volatile(node) {
+            Some(site) if uses_checksums => Some(site.checksum),
+            _ => None,
+        };
+        Self { node, checksum }
+    }
+
+    /// The text beside the site's lane.
+    fn caption(self, run: &DiagramSource<'_>) -> String {
+        match self.checksum {
+            Some(checksum) => tr!(run, "checksum now {digits}", digits = digits(checksum)),
+            None => String::new(),
+        }
+    }
+}
+
+/// A lane for each site. A message that carries a checksum shows it, for comparison with theirs.
+fn exchange_lanes(run: &DiagramSource<'_>, sites: [Participant; 2], hops: &[Hop<'_>]) -> Figure {
+    let captions = sites.map(|site| (site.node, site.caption(run)));
+    let transits: Vec<_> = hops.iter().map(|hop| hop.transit).collect();
+    let mut figure = run.lanes(captions.into(), &transits, &[]);
+
+    if let Figure::Lanes(lanes) = &mut figure {
+        for (arrow, hop) in lanes.arrows.iter_mut().zip(hops) {
+            if let Message::Checksum(checksum, _) = hop.message {
+                arrow.details.push(digits(*checksum));
+            }
+        }
+    }
+    figure
+}
+
+/// Abbreviates a checksum or a hash.
+pub(super) fn digits(checksum: u64) -> String {
+    format!("{:04}", last_digits(checksum))
 }
 
 fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
