@@ -29,6 +29,8 @@ const END_CLEARANCE: f64 = 12.0;
 const HEAD_RADIUS: f64 = 6.0;
 /// To uncover an arrowhead, a label may move sideways by these fractions of its width.
 const PILL_SHIFTS: [f64; 4] = [-0.25, 0.25, -0.45, 0.45];
+/// The distances from a curve at which its label may go, as multiples of the label's radius.
+const CURVE_LABEL_DISTANCES: [f64; 4] = [0.6, 1.0, 1.3, 1.6];
 /// How far the label of a highlighted message may be from the middle of its crowded line.
 const MARKED_LABEL_REACH: f64 = 64.0;
 pub(super) const CURVE_STEPS: u32 = 16;
@@ -98,6 +100,65 @@ impl Route<'_> {
 
     fn places(&self) -> impl Iterator<Item = Point> {
         self.stops.iter().map(|it| self.at(*it))
+    }
+
+    /// The possible centers of a label of this size, best first.
+    fn label_centers(&self, routes: &[Route<'_>], size: Size) -> Vec<Point> {
+        let mut centers: Vec<_> = self.places().collect();
+
+        // The label of a lost message must not seem to belong to one that arrived, so it may also
+        // go beside the line of any lost copy.
+        if self.arrow.transit.fate == Fate::Lost {
+            let is_copy =
+                |other: &&Route<'_>| other.from == self.from && is_alike(other.arrow, self.arrow);
+            for place in routes.iter().filter(is_copy).flat_map(Route::places) {
+                centers.push(Point::new(place.x - 0.5 * size.width, place.y));
+                centers.push(Point::new(place.x + 0.5 * size.width, place.y));
+            }
+        }
+
+        // A short curve has no room for a label, which then goes on its convex side.
+        if let Some(bend) = self.bend {
+            let outward = self.from.lerp(self.to, 0.5).direction(bend);
+            let radius = (outward.dx * size.width).abs().midpoint((outward.dy * size.height).abs());
+            for distance in CURVE_LABEL_DISTANCES {
+                centers.push(self.at(0.5).translated(outward, distance * radius));
+            }
+        }
+        centers
+    }
+}
+
+/// What a label would cover. The derived order compares the fields from the most harmful down.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Obstruction {
+    /// The lines of the same kind of message, which the label would wrongly seem to describe.
+    misleading_lines: usize,
+    hidden_arrowheads: usize,
+    /// All lines that the label does not describe, and the message ends that it comes close to.
+    clutter: usize,
+}
+
+impl Obstruction {
+    /// Counts what the label of `arrow` would cover within `bounds`.
+    fn of(bounds: &Area, arrow: &Arrow, routes: &[Route<'_>]) -> Self {
+        let mut covered = Self { misleading_lines: 0, hidden_arrowheads: 0, clutter: 0 };
+        for route in routes {
+            if !is_alike(route.arrow, arrow) && route.crosses(bounds) {
+                covered.clutter += 1;
+                if route.arrow.name == arrow.name {
+                    covered.misleading_lines += 1;
+                }
+            }
+            let end = route.end();
+            if bounds.overlaps(&disc(end, HEAD_RADIUS)) {
+                covered.hidden_arrowheads += 1;
+            }
+            if bounds.overlaps(&disc(end, END_CLEARANCE)) {
+                covered.clutter += 1;
+            }
+        }
+        covered
     }
 }
 
@@ -324,52 +385,41 @@ impl Canvas<'_> {
             Fate::Lost => tr!(self.run, "{message} (lost)"),
             _ => message.to_owned(),
         };
-        let contents: [(String, &[String]); 4] = [
+        // A label gives up the details first, then the fields, and then the fate.
+        let wordings: [(String, &[String]); 4] = [
             (with_fate(&arrow.label), &arrow.details),
             (with_fate(&arrow.label), &[]),
             (with_fate(arrow.name), &[]),
             (arrow.name.to_owned(), &[]),
         ];
-        let is_lost = arrow.transit.fate == Fate::Lost;
-        let others = routes.iter().filter(|it| !is_alike(it.arrow, arrow));
-        let ends = |area: &Area, radius| {
-            routes.iter().filter(|it| area.overlaps(&disc(it.end(), radius))).count()
-        };
-        contents.into_iter().find_map(|(text, details)| {
+
+        for (text, details) in wordings {
             let size = Pill::size(self.run.language, &text, details);
             if size.width > max.width.min(self.width) || size.height > max.height {
-                return None;
+                continue;
             }
-            // The label of a lost message must not seem to belong to one that arrived, so it may
-            // also go beside the line of any lost copy.
-            let copies = routes
-                .iter()
-                .filter(|it| is_lost && it.from == route.from && is_alike(it.arrow, arrow));
-            let beside = copies
-                .flat_map(Route::places)
-                .flat_map(|at| [-0.5, 0.5].map(|side| Point::new(at.x + side * size.width, at.y)));
-            // A short curve has no room for a label, which then goes on its convex side.
-            let aside = route.bend.into_iter().flat_map(|bend| {
-                let side = route.from.lerp(route.to, 0.5).direction(bend);
-                let reach = (side.dx * size.width).abs().midpoint((side.dy * size.height).abs());
-                [0.6, 1.0, 1.3, 1.6].map(|it| route.at(0.5).translated(side, it * reach))
-            });
-            let places = route.places().chain(beside).chain(aside);
-            let cost = |area: &Area| {
-                let covered = others.clone().filter(|it| it.crosses(area));
-                let namesakes = covered.clone().filter(|it| it.arrow.name == arrow.name).count();
-                (namesakes, ends(area, HEAD_RADIUS), covered.count() + ends(area, END_CLEARANCE))
-            };
-            let mut bounds = self.placement.free_areas(places, size, PILL_GAP).min_by_key(cost)?;
-            if ends(&bounds, HEAD_RADIUS) > 0 {
-                let shifted = route.places().flat_map(|at| {
-                    PILL_SHIFTS.map(|shift| Point::new(at.x + shift * size.width, at.y))
-                });
-                let shifted = self.placement.free_areas(shifted, size, PILL_GAP);
-                bounds = [bounds].into_iter().chain(shifted).min_by_key(cost)?;
+            if let Some(bounds) = self.place_pill(route, routes, size) {
+                return Some(Pill { text, details: details.to_vec(), bounds });
             }
-            Some(Pill { text, details: details.to_vec(), bounds })
-        })
+        }
+        None
+    }
+
+    /// The free area near a route in which a label of this size obstructs the least.
+    fn place_pill(&self, route: &Route<'_>, routes: &[Route<'_>], size: Size) -> Option<Area> {
+        let obstruction = |bounds: &Area| Obstruction::of(bounds, route.arrow, routes);
+        let centers = route.label_centers(routes, size);
+        let best = self.placement.free_areas(centers, size, PILL_GAP).min_by_key(obstruction)?;
+        if obstruction(&best).hidden_arrowheads == 0 {
+            return Some(best);
+        }
+
+        // Moving sideways may uncover the arrowhead. In a tie, the label stays where it is.
+        let shifted_centers = route.places().flat_map(|place| {
+            PILL_SHIFTS.map(|shift| Point::new(place.x + shift * size.width, place.y))
+        });
+        let shifted = self.placement.free_areas(shifted_centers, size, PILL_GAP);
+        [best].into_iter().chain(shifted).min_by_key(obstruction)
     }
 
     /// The shortest label, in the free area that is closest to the middle of the line.
