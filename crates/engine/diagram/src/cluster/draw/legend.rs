@@ -1,14 +1,14 @@
 //! The keys below the cluster view and the grid.
 
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{Argument, CompactSort, Meter, Service, text, tr};
+use quorate_core::{Argument, CompactSort, Language, Meter, Service, text, tr};
 
 use super::label::{CellStyle, LINE_HEIGHT, Label};
 use super::link::ONE_WAY_CUT;
 use super::message::DOT_RADIUS;
 use super::pill::DISK;
 use super::{Highlights, participant, tally};
-use crate::cluster::cell_row::{CellVisual, cell_class};
+use crate::cluster::cell_row::{CellRowVisual, CellVisual, cell_class};
 use crate::cluster::layout::KEY_LINE_HEIGHT;
 use crate::cluster::message::MessageVisual;
 use crate::cluster::{ClusterDiagram, LinkState};
@@ -21,6 +21,7 @@ use crate::graphics::text::shortened;
 const ENTRY_GAP: f64 = 10.0;
 /// Keeps the first symbol clear of the picture's edge.
 const KEY_MARGIN: f64 = 8.0;
+const SWATCH_SIDE: f64 = 13.0;
 /// The height of a line without markers.
 pub(super) const LEGEND_LINE_HEIGHT: f64 = 17.0;
 /// The widths to which the names of messages are cut, until all of them fit.
@@ -85,10 +86,10 @@ pub(super) fn legend(
         }
     }
     for group in &diagram.group_backgrounds {
-        entries.push(entry(&format!("group-key {}", group.tint), 13.0, &group.label));
+        entries.push(entry(&format!("group-key {}", group.tint), SWATCH_SIDE, &group.label));
     }
     entries.extend(symbol_entries(diagram, highlights));
-    entries.extend(cell_entries(diagram, style).unwrap_or_default());
+    entries.extend(cell_entries(diagram, style));
     if diagram.nodes.iter().any(|node| node.timer.is_some()) {
         let shape = Shape::path("timer-key", "M0-5A5 5 0 1 1-5 0");
         let meaning = remark(tr!(diagram.options.language, "time until timeout"));
@@ -155,51 +156,103 @@ fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Labe
     entries
 }
 
+/// A style of cells that the key explains.
+struct CellSample<'a> {
+    meaning: &'static str,
+    /// The first cell that has this meaning.
+    cell: &'a CellVisual,
+}
+
 /// Explains the labels and the styles of the cells, in the protocol's own words.
-fn cell_entries(diagram: &ClusterDiagram, style: CellStyle) -> Option<Vec<Label>> {
-    let language = diagram.options.language;
+fn cell_entries(diagram: &ClusterDiagram, style: CellStyle) -> Vec<Label> {
+    let rows: Vec<_> = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref()).collect();
+    let mut entries = Vec::new();
+    for caption in cell_captions(&rows, style, diagram.options.language) {
+        entries.push(remark(&caption));
+    }
+    for sample in cell_samples(diagram, &rows) {
+        entries.push(sample.entry(&rows));
+    }
+    entries
+}
+
+/// The distinct captions that say what the text in and under the cells means.
+fn cell_captions(rows: &[&CellRowVisual], style: CellStyle, language: Language) -> Vec<String> {
     let mut captions = Vec::new();
-    let mut styles: Vec<(&str, &CellVisual)> = Vec::new();
-    for row in diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref()) {
-        let position = row.position_name.filter(|_| style.shows_positions(row) && !row.is_by_node);
-        let position = position.map(|it| {
-            text!("Under each box: its {position}", position = Argument::Literal(it))
-                .render(language)
-        });
-        for caption in [row.caption.clone()].into_iter().chain(position) {
-            if !captions.contains(&caption) {
-                captions.push(caption);
-            }
+    let mut add = |caption: String| {
+        if !captions.contains(&caption) {
+            captions.push(caption);
         }
+    };
+    for row in rows {
+        add(row.caption.clone());
+        // In a row with one cell per node, the positions are node names and need no explanation.
+        if let Some(name) = row.position_name
+            && style.shows_positions(row)
+            && !row.is_by_node
+        {
+            let position = Argument::Literal(name);
+            add(text!("Under each box: its {position}").render(language));
+        }
+    }
+
+    if let Some(first) = captions.first_mut() {
+        first.insert_str(0, tr!(language, "Boxes: "));
+    }
+    captions
+}
+
+/// One sample for each meaning that a visible cell has.
+fn cell_samples<'a>(diagram: &ClusterDiagram, rows: &[&'a CellRowVisual]) -> Vec<CellSample<'a>> {
+    let mut samples: Vec<CellSample<'_>> = Vec::new();
+    for row in rows {
         let is_log = row.epoch_name.is_some() && diagram.meta.service != Service::SingleDecision;
         for cell in &row.cells {
-            let meaning = match cell.remark {
-                _ if cell.is_own => tr!(language, "your request"),
-                "" if !is_log || cell.epoch == 0 => continue,
-                "" if cell.committed => tr!(language, "committed"),
-                "" => tr!(language, "not known to be committed"),
-                remark => remark,
-            };
-            if styles.iter().all(|it| it.0 != meaning) {
-                styles.push((meaning, cell));
+            if let Some(meaning) = cell_meaning(cell, is_log, diagram.options.language)
+                && samples.iter().all(|sample| sample.meaning != meaning)
+            {
+                samples.push(CellSample { meaning, cell });
             }
         }
     }
-    captions.first_mut()?.insert_str(0, tr!(language, "Boxes: "));
+
     // Sorting keeps the entries in place while the cells change.
-    styles.compact_sort_by_key(|it| it.0);
-    let swatches = styles.into_iter().map(|(meaning, cell)| {
+    samples.compact_sort_by_key(|sample| sample.meaning);
+    samples
+}
+
+/// What the style of a cell means, or `None` if it needs no explanation.
+fn cell_meaning(cell: &CellVisual, is_log: bool, language: Language) -> Option<&'static str> {
+    if cell.is_own {
+        Some(tr!(language, "your request"))
+    } else if !cell.remark.is_empty() {
+        Some(cell.remark)
+    } else if !is_log || cell.epoch == 0 {
+        None
+    } else if cell.committed {
+        Some(tr!(language, "committed"))
+    } else {
+        Some(tr!(language, "not known to be committed"))
+    }
+}
+
+impl CellSample<'_> {
+    /// The meaning, beside a swatch in the style of the cell.
+    fn entry(&self, rows: &[&CellRowVisual]) -> Label {
+        let Self { meaning, cell } = *self;
+
         // A cell that differs only by its symbol has no style to show.
         if meaning.split_once(' ').is_some_and(|(symbol, _)| symbol == cell.label) {
             return remark(meaning);
         }
+
         // A color stands for an epoch, so a style that several epochs share has none.
-        let mut cells = diagram.nodes.iter().flat_map(|it| &it.cell_row).flat_map(|row| &row.cells);
-        let is_shared = cells.any(|it| it.committed == cell.committed && it.epoch != cell.epoch);
+        let mut all_cells = rows.iter().flat_map(|row| &row.cells);
+        let is_shared =
+            all_cells.any(|other| other.committed == cell.committed && other.epoch != cell.epoch);
         let epoch = if is_shared { 0 } else { cell.epoch };
-        entry(&cell_class(&CellVisual { epoch, ..cell.clone() }), 13.0, meaning)
-    });
-    Some(captions.iter().map(|it| remark(it)).chain(swatches).collect())
+        entry(&cell_class(&CellVisual { epoch, ..cell.clone() }), SWATCH_SIDE, meaning)
+    }
 }
 
 pub(super) fn remark(text: &str) -> Label {
