@@ -9,6 +9,15 @@ use crate::syntax::Kind;
 /// The number of accesses to examine. Each may need a pass over the code.
 const ACCESSES_MAX: usize = 2_000;
 
+/// A parameter or a local variable.
+struct Variable<'a> {
+    /// The name in the function's signature, or after `let` or `for`.
+    declaration: &'a Access<'a>,
+    is_parameter: bool,
+    /// Every access in the function that starts with the same name.
+    uses: Vec<&'a Access<'a>>,
+}
+
 impl Code<'_> {
     fn handler_accesses(&self) -> impl Iterator<Item = &Access<'_>> {
         self.accesses.iter().filter(|it| self.in_handler(it.start)).take(ACCESSES_MAX)
@@ -168,59 +177,118 @@ impl Code<'_> {
         changes.filter_map(|it| Some(self.outline.lexemes[it.start].error(self.lost_change(it)?)))
     }
 
+    /// Warns about a change to a variable that was meant for something else. Rhai copies a value
+    /// when it is assigned or passed, so changing the variable leaves the original as it was.
     fn lost_change(&self, change: &Access<'_>) -> Option<Localized> {
-        let (name, function) = (change.path[0], self.outline.function_at(change.start)?);
-        let scope = function.start..function.body.end;
-        let uses =
-            self.accesses.iter().filter(|it| scope.contains(&it.start) && it.path[0] == name);
-        let binding = uses.clone().rfind(|it| {
-            it.start < change.start
-                && (it.start < function.body.start
-                    || matches!(self.before(it.start), "let" | "for"))
-        })?;
+        let name = change.path[0];
+        let variable = self.changed_variable(change)?;
+
+        // A `let` does not change the variable, but declares another one.
         if self.before(change.start) == "let" {
-            let block_end = |start| Some(self.closing[self.siblings(start).last()?]);
-            let (inner, outer) = (block_end(change.start)?, block_end(binding.start)?);
-            let rest = self.find_sibling(change.start, ";")?..=inner;
-            return (inner < outer && !uses.clone().any(|it| rest.contains(&it.start))).then(
-                || {
-                    localized!(
-                        "`let` declares a second `{name}`; to change the first one, omit `let`"
-                    )
-                },
-            );
+            if !self.is_unused_shadow(change, &variable) {
+                return None;
+            }
+            return Some(localized!(
+                "`let` declares a second `{name}`; to change the first one, omit `let`"
+            ));
         }
-        let source = self.accesses.iter().find(|it| it.start == binding.end + 1);
-        let source = source.filter(|it| matches!(self.text(it.end), ";" | "??" | "{"));
-        let source = source.filter(|it| it.path[0] == "this");
-        if source.is_none() && binding.start > function.body.start {
-            return None;
-        }
-        // In a loop, an earlier line can read the change.
-        let repeats = (binding.start..change.start).find(|it| {
-            matches!(self.text(*it), "for" | "while" | "loop" | "do" | "|")
-                && self.find_sibling(*it, "{").is_none_or(|body| self.closing[body] > change.start)
-        });
-        let mut later = uses.filter(|it| it.start > repeats.unwrap_or(change.start));
-        let has_result = MUTATORS.contains(&change.next) && !self.is_discarded(change.start);
-        let is_unread = !has_result && later.clone().all(|it| it.start == change.start);
-        // A scratch copy is read too, but then other code maintains the original.
-        let is_only_change = source.is_some_and(|it| !self.is_updated(&it.path))
-            && (change.path.len() > 1 || matches!(change.next, "push" | "execute"))
-            && later.all(|it| {
-                it.path.len() > 1 || matches!(it.next, "len" | "push" | "contains" | "execute")
-            });
-        (is_unread || is_only_change).then(|| match source {
-            Some(source) => localized!(
-                "this changes only `{name}`, which holds a copy; change `{original}` itself, or \
-                 store the copy back",
-                original = source.source_text()
-            ),
-            None => localized!(
+
+        if let Some(field) = self.copied_field(variable.declaration) {
+            if self.is_never_read(change, &variable) || self.is_meant_for(field, change, &variable)
+            {
+                return Some(localized!(
+                    "this changes only `{name}`, which holds a copy; change `{original}` itself, \
+                     or store the copy back",
+                    original = field.source_text()
+                ));
+            }
+        } else if variable.is_parameter && self.is_never_read(change, &variable) {
+            return Some(localized!(
                 "this changes only `{name}`, which is a copy of the argument; return it, or change \
                  a field of `this`"
-            ),
-        })
+            ));
+        }
+        None
+    }
+
+    /// The variable that a change starts with, if its function has declared it earlier.
+    fn changed_variable(&self, change: &Access<'_>) -> Option<Variable<'_>> {
+        let function = self.outline.function_at(change.start)?;
+        let scope = function.start..function.body.end;
+        let is_use = |access: &&Access<'_>| {
+            scope.contains(&access.start) && access.path[0] == change.path[0]
+        };
+        let uses: Vec<_> = self.accesses.iter().filter(is_use).collect();
+
+        let is_parameter = |access: &Access<'_>| access.start < function.body.start;
+        let declaration = *uses.iter().rfind(|access| {
+            access.start < change.start
+                && (is_parameter(access) || matches!(self.before(access.start), "let" | "for"))
+        })?;
+        Some(Variable { declaration, is_parameter: is_parameter(declaration), uses })
+    }
+
+    /// True if a `let` in an inner block hides the variable, and that block never uses the new one.
+    fn is_unused_shadow(&self, shadow: &Access<'_>, variable: &Variable<'_>) -> bool {
+        let (Some(statement_end), Some(inner_end), Some(outer_end)) = (
+            self.find_sibling(shadow.start, ";"),
+            self.block_end(shadow.start),
+            self.block_end(variable.declaration.start),
+        ) else {
+            return false;
+        };
+        let rest_of_block = statement_end..=inner_end;
+        inner_end < outer_end
+            && !variable.uses.iter().any(|access| rest_of_block.contains(&access.start))
+    }
+
+    /// The last token before the closing brace of the block that contains the token at `index`.
+    fn block_end(&self, index: usize) -> Option<usize> {
+        Some(self.closing[self.siblings(index).last()?])
+    }
+
+    /// The field of `this` that a declaration copies, as in `let votes = this.votes;` or
+    /// `for entry in this.log { … }`.
+    fn copied_field(&self, declaration: &Access<'_>) -> Option<&Access<'_>> {
+        let value = self.accesses.iter().find(|access| access.start == declaration.end + 1)?;
+        let is_whole_value = matches!(self.text(value.end), ";" | "??" | "{");
+        (is_whole_value && value.path[0] == "this").then_some(value)
+    }
+
+    /// True if no code reads the changed variable, or the result of the method that changes it.
+    fn is_never_read(&self, change: &Access<'_>, variable: &Variable<'_>) -> bool {
+        let uses_result = MUTATORS.contains(&change.next) && !self.is_discarded(change.start);
+        !uses_result
+            && self.uses_after(change, variable).iter().all(|access| access.start == change.start)
+    }
+
+    /// True if a change to a copy should have updated `field`, although later code reads the copy.
+    fn is_meant_for(&self, field: &Access<'_>, change: &Access<'_>, copy: &Variable<'_>) -> bool {
+        // A scratch copy is read too, but then other code maintains the original.
+        if self.is_updated(&field.path) {
+            return false;
+        }
+
+        // Code that uses the copy as a whole may store it back or return it.
+        let changes_part = change.path.len() > 1 || matches!(change.next, "push" | "execute");
+        let uses_part = |access: &&Access<'_>| {
+            access.path.len() > 1 || matches!(access.next, "len" | "push" | "contains" | "execute")
+        };
+        changes_part && self.uses_after(change, copy).iter().all(uses_part)
+    }
+
+    /// The uses of a variable that can run after a change. In a loop or a closure, those include
+    /// earlier lines and the change itself.
+    fn uses_after<'v>(&self, change: &Access<'_>, variable: &Variable<'v>) -> Vec<&'v Access<'v>> {
+        let repeats_change = |index: &usize| {
+            matches!(self.text(*index), "for" | "while" | "loop" | "do" | "|")
+                && self
+                    .find_sibling(*index, "{")
+                    .is_none_or(|body| self.closing[body] > change.start)
+        };
+        let outermost_loop = (variable.declaration.start..change.start).find(repeats_change);
+        let start = outermost_loop.unwrap_or(change.start);
+        variable.uses.iter().copied().filter(|access| access.start > start).collect()
     }
 
     /// True if the code changes this field other than by assigning a literal.
