@@ -16,12 +16,44 @@ use crate::graphics::pen::Pen;
 use crate::plot::AxisScale;
 use crate::{Area, Coordinate, Outline, PlotOptions, Point, Shape, Size, class};
 
+/// The space above the grid, for the name of the vertical axis and an optional row of events.
+const HEADER_HEIGHT: f64 = 26.0;
+const HEADER_HEIGHT_WITH_EVENTS: f64 = 58.0;
+/// The space below the grid, for the ticks and the name of the horizontal axis.
 const AXIS_HEIGHT: f64 = 38.0;
+const RIGHT_PADDING: f64 = 8.0;
+/// From this width, a panel has room for the names of its bands beside them.
+const WIDE_CHART: f64 = 560.0;
+
+/// The space to the left of the grid.
+#[derive(Clone, Copy)]
+struct Margin {
+    width: f64,
+    /// True if the bands and events are named in the margin, instead of above their rows.
+    holds_names: bool,
+    /// The height of a band with its name.
+    band_pitch: f64,
+}
+
+impl Margin {
+    const NARROW: Self = Self { width: 40.0, holds_names: false, band_pitch: 42.0 };
+    const WIDE: Self = Self { width: 124.0, holds_names: true, band_pitch: 38.0 };
+}
+
+/// How a series is presented.
+struct Curve {
+    name: String,
+    /// The class of a color that replaces that of the series' group.
+    color: Option<&'static str>,
+    /// The classes of its swatch in the legend.
+    swatch: String,
+}
 
 /// Maps the chart's values to positions.
 struct Frame<'a> {
     chart: &'a Chart,
     bounds: Area,
+    margin: Margin,
 }
 
 impl Frame<'_> {
@@ -42,73 +74,140 @@ impl Frame<'_> {
     }
 }
 
+/// Draws a chart with its annotations. A label avoids the earlier ones, so the order matters.
 pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
-    let chart = &fitted_chart(plot);
-    let language = canvas.run.language;
-    let has_margin = canvas.width >= 560.0 && !plot.bands.is_empty();
-    let left = if has_margin { 124.0 } else { 40.0 };
-    let band_pitch = if has_margin { 38.0 } else { 42.0 };
-    let mut names: Vec<_> = chart.series.iter().map(|it| it.name.render(language)).collect();
-    names.iter_mut().zip(&plot.series_names).for_each(|(name, own)| name.clone_from(own));
-    let colors: Vec<_> = (0..chart.series.len())
-        .map(|index| canvas.compartment_color(plot.compartments.get(index).copied()))
-        .collect();
-    let classes = chart.series.iter().zip(&colors);
-    let classes = classes
-        .map(|(it, color)| colored(&format!("fig-series {}", class::group(it.group)), *color));
-    let legend: Vec<_> =
-        classes.zip(names.iter().map(String::as_str)).filter(|_| names.len() > 1).collect();
+    let chart = fitted_chart(plot);
+    let curves = curves(canvas, plot);
+    let legend = legend(&curves);
+
+    // Give the grid the height that the header, the bands and the legend leave.
     let top = canvas.y;
-    canvas.y += if plot.events.is_some() { 58.0 } else { 26.0 };
-    let below = AXIS_HEIGHT
-        + band_pitch * plot.bands.len() as f64
-        + canvas.height_of(&|it| it.swatches(&legend, 0.0));
-    let min = if canvas.is_compact { 50.0 } else { 90.0 };
-    let height = canvas.stretch(below, 1, [min, (canvas.width * 0.35).clamp(130.0, 250.0), 520.0]);
-    let bounds = area(left, canvas.y, canvas.width - left - 8.0, height);
-    let frame = Frame { chart, bounds };
-    let mut layout =
-        crate::Plot::within(chart, PlotOptions { language, ..Default::default() }, bounds);
-    layout.legend.iter_mut().zip(&names).for_each(|(entry, name)| entry.name.clone_from(name));
+    canvas.y += if plot.events.is_some() { HEADER_HEIGHT_WITH_EVENTS } else { HEADER_HEIGHT };
+    let legend_height = canvas.height_of(&|scratch| scratch.swatches(&legend, 0.0));
+    let frame = fit_frame(canvas, plot, &chart, legend_height);
+    let layout = lay_out(canvas, plot, &frame, &curves);
+
+    // Draw the grid and the text around it.
+    canvas.shapes.push(layout.grid_shape("fig-rule"));
+    if let Some((name, ticks)) = &plot.events {
+        draw_events(canvas, &frame, name, ticks, top);
+    }
+    draw_axes(canvas, plot, &layout, frame.bounds);
+    canvas.grid = Some(frame.bounds);
+
+    draw_data(canvas, plot, &frame, &layout, &curves);
+
+    // The bands and the legend go below the horizontal axis.
+    canvas.y = frame.bounds.bottom + AXIS_HEIGHT;
+    draw_bands(canvas, plot, &frame);
+    canvas.swatches(&legend, 0.0);
+
+    draw_annotations(canvas, plot, &frame, &curves);
+}
+
+/// The name and color of each series.
+fn curves(canvas: &Canvas<'_>, plot: &Plot) -> Vec<Curve> {
+    let mut curves = Vec::new();
+    for (index, series) in plot.chart.series.iter().enumerate() {
+        let name = match plot.series_names.get(index) {
+            Some(name) => name.clone(),
+            None => series.name.render(canvas.run.language),
+        };
+        let color = canvas.compartment_color(plot.compartments.get(index).copied());
+        let swatch = colored(&format!("fig-series {}", class::group(series.group)), color);
+        curves.push(Curve { name, color, swatch });
+    }
+    curves
+}
+
+/// The swatch and name of each curve. A single curve needs no legend.
+fn legend(curves: &[Curve]) -> Vec<(String, &str)> {
+    if curves.len() <= 1 {
+        return Vec::new();
+    }
+    curves.iter().map(|curve| (curve.swatch.clone(), curve.name.as_str())).collect()
+}
+
+/// Places the grid at the top of the unused space, and leaves room for everything below it.
+fn fit_frame<'a>(
+    canvas: &Canvas<'_>,
+    plot: &Plot,
+    chart: &'a Chart,
+    legend_height: f64,
+) -> Frame<'a> {
+    let names_bands_in_margin = canvas.width >= WIDE_CHART && !plot.bands.is_empty();
+    let margin = if names_bands_in_margin { Margin::WIDE } else { Margin::NARROW };
+    let width = canvas.width - margin.width - RIGHT_PADDING;
+
+    let reserved = AXIS_HEIGHT + margin.band_pitch * plot.bands.len() as f64 + legend_height;
+    let min_height = if canvas.is_compact { 50.0 } else { 90.0 };
+    let natural_height = (canvas.width * 0.35).clamp(130.0, 250.0);
+    let max_height = 520.0;
+    let height = canvas.stretch(reserved, 1, [min_height, natural_height, max_height]);
+
+    Frame { chart, bounds: area(margin.width, canvas.y, width, height), margin }
+}
+
+/// Positions the ticks and the curves, under the names that the plot gives them.
+fn lay_out(canvas: &Canvas<'_>, plot: &Plot, frame: &Frame<'_>, curves: &[Curve]) -> crate::Plot {
+    let options = PlotOptions { language: canvas.run.language, ..Default::default() };
+    let mut layout = crate::Plot::within(frame.chart, options, frame.bounds);
+    for (entry, curve) in layout.legend.iter_mut().zip(curves) {
+        entry.name.clone_from(&curve.name);
+    }
     if let Some(names) = &plot.axis_names {
         [layout.x_axis.name, layout.y_axis.name] = names.clone();
     }
-    canvas.shapes.push(layout.grid_shape("fig-rule"));
-    if let Some((name, ticks)) = &plot.events {
-        draw_events(canvas, &frame, (name, ticks), top, has_margin);
-    }
-    draw_axes(canvas, plot, &layout, bounds);
-    canvas.grid = Some(bounds);
-    let is_signed = chart.y_axis.bounds.is_some_and(|it| it.0 < 0.0);
-    if is_signed && chart.y_axis.bounds.is_some_and(|it| it.1 >= 0.0) {
+    layout
+}
+
+/// Draws the zero line, the intervals, the bars and the curves, from back to front.
+fn draw_data(
+    canvas: &mut Canvas<'_>,
+    plot: &Plot,
+    frame: &Frame<'_>,
+    layout: &crate::Plot,
+    curves: &[Curve],
+) {
+    let (y_min, y_max) = frame.chart.y_axis.bounds.unwrap_or_default();
+    let is_signed = y_min < 0.0;
+    if is_signed && y_max >= 0.0 {
         canvas.line("fig-now", frame.point(f64::MIN, 0.0), frame.point(f64::MAX, 0.0));
     }
+
     for interval in plot.intervals.iter().rev() {
-        draw_interval(canvas, &frame, interval);
+        draw_interval(canvas, frame, interval);
     }
-    let is_shaded = !is_signed && plot.bars.is_empty() && plot.intervals.is_empty();
     for bar in &plot.bars {
-        draw_bar(canvas, &frame, bar);
+        draw_bar(canvas, frame, bar);
     }
-    for (index, color) in colors.into_iter().enumerate() {
-        draw_series(canvas, &frame, &layout, index, color, index == 0 && is_shaded);
+
+    // The first curve is shaded down to the bottom, unless that would cross zero or other fills.
+    let shades_first = !is_signed && plot.bars.is_empty() && plot.intervals.is_empty();
+    for (index, curve) in curves.iter().enumerate() {
+        draw_series(canvas, frame, layout, index, curve.color, index == 0 && shades_first);
     }
-    canvas.y = bounds.bottom + AXIS_HEIGHT;
-    draw_bands(canvas, plot, &frame, has_margin, band_pitch);
-    canvas.swatches(&legend, 0.0);
+}
+
+/// Draws the threshold, the markers and the highlighted points of the curves.
+fn draw_annotations(canvas: &mut Canvas<'_>, plot: &Plot, frame: &Frame<'_>, curves: &[Curve]) {
     if let Some((value, name)) = &plot.threshold {
-        draw_threshold(canvas, &frame, *value, name);
+        draw_threshold(canvas, frame, *value, name);
     }
-    let (marked, others): (Vec<_>, Vec<_>) =
-        plot.markers.iter().partition(|it| canvas.is_marked(&it.id));
-    for marker in marked.into_iter().chain(others) {
-        draw_marker(canvas, &frame, marker);
+
+    // Highlighted markers get the first choice of places for their labels.
+    let (highlighted, others): (Vec<_>, Vec<_>) =
+        plot.markers.iter().partition(|marker| canvas.is_marked(&marker.id));
+    for marker in highlighted.into_iter().chain(others) {
+        draw_marker(canvas, frame, marker);
     }
-    for (index, name) in names.iter().enumerate() {
-        name_extremes(canvas, &frame, index, name);
+    for (index, curve) in curves.iter().enumerate() {
+        name_extremes(canvas, frame, index, &curve.name);
     }
-    for marker in plot.markers.iter().filter(|it| it.y.is_none()) {
-        draw_marker_line(canvas, &frame, marker);
+
+    // The vertical lines come last, because they leave gaps for all the labels.
+    for marker in plot.markers.iter().filter(|marker| marker.y.is_none()) {
+        draw_marker_line(canvas, frame, marker);
     }
 }
 
@@ -123,17 +222,11 @@ fn draw_marker_line(canvas: &mut Canvas<'_>, frame: &Frame<'_>, marker: &Marker)
     }
 }
 
-fn draw_events(
-    canvas: &mut Canvas<'_>,
-    frame: &Frame<'_>,
-    (name, ticks): (&str, &[Tick]),
-    top: f64,
-    has_margin: bool,
-) {
+fn draw_events(canvas: &mut Canvas<'_>, frame: &Frame<'_>, name: &str, ticks: &[Tick], top: f64) {
     let bounds @ Area { left, .. } = frame.bounds;
     let row = area(left - 4.0, top + 16.0, bounds.width() + 8.0, 14.0);
     canvas.element("events", row, &format!("{name}: {}", ticks.len()), |canvas| {
-        let label = if has_margin {
+        let label = if frame.margin.holds_names {
             area(0.0, top + 2.0, left - 12.0, 32.0)
         } else {
             area(0.0, top - 2.0, canvas.width, 15.0)
@@ -210,18 +303,13 @@ fn draw_axes(canvas: &mut Canvas<'_>, plot: &Plot, layout: &crate::Plot, bounds:
     }
 }
 
-fn draw_bands(
-    canvas: &mut Canvas<'_>,
-    plot: &Plot,
-    frame: &Frame<'_>,
-    has_margin: bool,
-    pitch: f64,
-) {
+fn draw_bands(canvas: &mut Canvas<'_>, plot: &Plot, frame: &Frame<'_>) {
+    let pitch = frame.margin.band_pitch;
     let left = frame.bounds.left;
     let width = frame.bounds.width();
     for band in &plot.bands {
         let y = canvas.y;
-        let (label, row) = if has_margin {
+        let (label, row) = if frame.margin.holds_names {
             (area(0.0, y + 5.0, left - 10.0, 32.0), area(left, y + 7.0, width, 28.0))
         } else {
             (area(left, y + 2.0, width, 15.0), area(left, y + 19.0, width, 22.0))
