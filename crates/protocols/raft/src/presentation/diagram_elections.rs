@@ -83,106 +83,152 @@ impl Campaign {
         let own = run.steps.iter().copied().filter(|step| step.node == latest.node);
         own.rev().find_map(Self::started_in)
     }
-}
 
-pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
-    let (campaign, is_open) =
-        Campaign::current(run).or_else(|| Some((Campaign::latest(run)?, false)))?;
-    let Campaign { candidate, term, is_pre_vote } = campaign;
-    let start = run.latest(&|step| Campaign::started_in(step) == Some(campaign));
-    // A scenario can start with a leader that no election has produced.
-    if start.is_none() && !is_open {
-        return None;
-    }
-    let is_later = |step: &Step| start.is_some_and(|start| step.event >= start.event);
-    let victory = run.latest(&|step| {
-        step.node == candidate && step.fired.is(&rules::WINS_ELECTION) && is_later(step)
-    });
-    let is_response = |step: &Step| {
+    /// True if a step handled this campaign's request for a vote.
+    fn is_answered_in(self, step: &Step) -> bool {
         let Some((from, message)) = step.message() else { return false };
-        let request = match message {
-            Message::RequestPreVote(request) if is_pre_vote => request,
-            Message::RequestVote(request) | Message::RequestVoteInTransfer(request)
-                if !is_pre_vote =>
-            {
-                request
+        let (request, is_pre_vote) = match message {
+            Message::RequestPreVote(request) => (request, true),
+            Message::RequestVote(request) | Message::RequestVoteInTransfer(request) => {
+                (request, false)
             }
             _ => return false,
         };
-        from == candidate && term == request.term.into() && is_later(step)
+        self == Self { candidate: from, term: request.term.into(), is_pre_vote }
+    }
+
+    fn title(self, run: &DiagramSource<'_>) -> String {
+        let candidate = self.candidate;
+        let term = self.term.render(run.language);
+        if self.is_pre_vote {
+            tr!(run, "Pre-votes for {candidate} in term {term}")
+        } else {
+            tr!(run, "Votes for {candidate} in term {term}")
+        }
+    }
+}
+
+/// A table of how each server voted in the current campaign, or else in the latest one.
+pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
+    let (campaign, is_open) = match Campaign::current(run) {
+        Some(current) => current,
+        None => (Campaign::latest(run)?, false),
     };
-    let responses: Vec<_> = run.steps.iter().copied().filter(|step| is_response(step)).collect();
-    let voters = run.nodes().filter(|node| *node != candidate);
-    let rows = [candidate].into_iter().chain(voters).map(|node| {
-        // A duplicate request that arrives after the election did not affect it.
-        let mut own = responses.iter().copied().filter(|step| step.node == node);
-        let in_time = own.clone().rfind(|step| victory.is_none_or(|it| step.event < it.event));
-        let step = if node == candidate { start } else { in_time.or_else(|| own.next()) };
-        row(run, node, step, candidate, victory)
-    });
-    let comparison = Comparison {
-        headings: vec![
-            tr!(run, "Server").to_owned(),
-            tr!(run, "Last term").to_owned(),
-            tr!(run, "Last index").to_owned(),
-            tr!(run, "Vote").to_owned(),
-        ],
-        candidates: rows.collect(),
-        ..Comparison::default()
-    };
-    let term = term.render(run.language);
-    let title = if is_pre_vote {
-        tr!(run, "Pre-votes for {candidate} in term {term}")
-    } else {
-        tr!(run, "Votes for {candidate} in term {term}")
-    };
-    let panel = Panel::new("votes", title, Figure::Comparison(comparison))
+
+    // A scenario can start with a leader that no election has produced.
+    let tally = Tally::of(run, campaign);
+    if tally.start.is_none() && !is_open {
+        return None;
+    }
+
+    let panel = Panel::new("votes", campaign.title(run), Figure::Comparison(tally.table(run)))
         .priority(PanelPriority::of_election(is_open))
         .past_unless(is_open)
         .key(Look::Solid(Tone::Leader), tr!(run, "✓ vote counted").to_owned())
         .note(tr!(run, "Voters compare last log entries: term, then index.").to_owned());
-    let Some(victory) = victory else { return Some(panel) };
-    let count = victory.fired.argument("votes")?.render(run.language);
+
+    let Some(victory) = tally.victory else { return Some(panel) };
     let verdict = tr!(
         run,
         "{candidate} won term {term} with {count} vote counted"
             | "{candidate} won term {term} with {count} votes counted",
+        candidate = campaign.candidate,
+        term = campaign.term.render(run.language),
+        count = victory.fired.argument("votes")?.render(run.language),
     );
     Some(panel.verdict(Tone::Success, verdict))
 }
 
-/// A server's response. It is checked if the candidate counted it.
-fn row(
-    run: &DiagramSource<'_>,
-    node: NodeId,
-    response: Option<&Step>,
+/// The recorded steps of a campaign.
+struct Tally<'a> {
     candidate: NodeId,
-    victory: Option<&Step>,
-) -> Candidate {
-    let last = response.and_then(|step| step.note.downcast_ref::<EntryId>());
-    let grant = response.filter(|step| is_grant(&step.fired));
-    let deadline = victory.map_or(u64::MAX, |step| step.event);
-    let is_counted = grant.is_some_and(|grant| {
-        let replies = run.record.messages().filter(|sent| {
-            (sent.from, sent.to) == (node, candidate)
-                && sent.sent_at >= grant.at
-                && sent.arrived_by(deadline)
+    /// The step that started the campaign, in which the candidate voted for itself.
+    start: Option<&'a Step>,
+    /// The steps in which the other servers granted or denied their votes, oldest first.
+    responses: Vec<&'a Step>,
+    victory: Option<&'a Step>,
+}
+
+impl<'a> Tally<'a> {
+    fn of(run: &DiagramSource<'a>, campaign: Campaign) -> Self {
+        let candidate = campaign.candidate;
+        let start = run.latest(&|step| Campaign::started_in(step) == Some(campaign));
+
+        // A PreVote round can be repeated for the same term, so earlier steps do not count.
+        let is_since_start = |step: &Step| start.is_some_and(|start| step.event >= start.event);
+        let steps = run.steps.iter().copied();
+        let responses =
+            steps.filter(|step| is_since_start(step) && campaign.is_answered_in(step)).collect();
+        let victory = run.latest(&|step| {
+            is_since_start(step) && step.node == candidate && step.fired.is(&rules::WINS_ELECTION)
         });
-        replies.map(|sent| sent.message.downcast_ref()).any(|message| match message {
+        Self { candidate, start, responses, victory }
+    }
+
+    /// A row for each server, starting with the candidate.
+    fn table(&self, run: &DiagramSource<'_>) -> Comparison {
+        let headings = vec![
+            tr!(run, "Server").to_owned(),
+            tr!(run, "Last term").to_owned(),
+            tr!(run, "Last index").to_owned(),
+            tr!(run, "Vote").to_owned(),
+        ];
+        let mut rows = vec![self.row(run, self.candidate, self.start)];
+        for voter in run.nodes().filter(|node| *node != self.candidate) {
+            rows.push(self.row(run, voter, self.response_of(voter)));
+        }
+        Comparison { headings, candidates: rows, ..Comparison::default() }
+    }
+
+    /// A voter's last response before the victory, or else its first one. A duplicate request that
+    /// arrives after the election did not affect it.
+    fn response_of(&self, voter: NodeId) -> Option<&'a Step> {
+        let mut responses = self.responses.iter().copied().filter(|step| step.node == voter);
+        let in_time = responses.clone().rfind(|step| step.event < self.deadline());
+        in_time.or_else(|| responses.next())
+    }
+
+    /// The number of the event after which votes no longer matter.
+    fn deadline(&self) -> u64 {
+        self.victory.map_or(u64::MAX, |victory| victory.event)
+    }
+
+    /// A server's last log entry and its vote, with a check mark if the candidate counted it.
+    fn row(&self, run: &DiagramSource<'_>, node: NodeId, response: Option<&Step>) -> Candidate {
+        let is_counted =
+            response.is_some_and(|step| is_grant(&step.fired) && self.has_arrived(run, step));
+        let answer = match response {
+            None => tr!(run, "no reply").to_owned(),
+            Some(step) if is_grant(&step.fired) && !is_counted => {
+                tr!(run, "yes, uncounted").to_owned()
+            }
+            Some(step) => vote(run, step),
+        };
+
+        let last_entry = response.and_then(|step| step.note.downcast_ref::<EntryId>());
+        let last_term = names(last_entry.map(|entry| entry.term));
+        let last_index = names(last_entry.map(|entry| entry.index));
+        Candidate::of(
+            node,
+            vec![last_term, last_index, answer],
+            is_counted || node == self.candidate,
+        )
+    }
+
+    /// True if the vote that a server granted in this step reached the candidate in time.
+    fn has_arrived(&self, run: &DiagramSource<'_>, grant: &Step) -> bool {
+        let mut replies = run.record.messages().filter(|transit| {
+            (transit.from, transit.to) == (grant.node, self.candidate)
+                && transit.sent_at >= grant.at
+                && transit.arrived_by(self.deadline())
+        });
+        replies.any(|transit| match transit.message.downcast_ref() {
             Some(Message::VoteResponse(reply) | Message::PreVoteResponse(reply)) => {
                 reply.vote_granted
             }
             _ => false,
         })
-    });
-    let text = match response {
-        None => tr!(run, "no reply").to_owned(),
-        Some(step) if grant.is_none() || is_counted => vote(run, step),
-        Some(_) => tr!(run, "yes, uncounted").to_owned(),
-    };
-    let fields =
-        vec![names(last.map(|entry| entry.term)), names(last.map(|entry| entry.index)), text];
-    Candidate::of(node, fields, is_counted || node == candidate)
+    }
 }
 
 fn vote(run: &DiagramSource<'_>, step: &Step) -> String {
