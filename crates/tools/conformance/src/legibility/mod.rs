@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fmt, fs};
 
+use kurbo::Rect;
 use quorate_diagram::Shape;
 
 pub use parts::{Part, parts};
@@ -47,6 +48,21 @@ pub struct Defect {
     pub is_moving: bool,
 }
 
+impl Defect {
+    fn new(cause: Cause, text: &Part<'_>, obstacle: &Part<'_>) -> Self {
+        let panel_id = text.panel.and_then(|panel| panel.attribute("data-element"));
+        let obstacle_name =
+            if obstacle.is_text() { obstacle.shape.content() } else { obstacle.shape.class() };
+        Self {
+            cause,
+            panel: panel_id.map(ToString::to_string).unwrap_or_default(),
+            text: text.shape.content().to_owned(),
+            obstacle: obstacle_name.to_owned(),
+            is_moving: text.is_moving || obstacle.is_moving,
+        }
+    }
+}
+
 impl fmt::Display for Defect {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { cause, panel, text, obstacle, .. } = self;
@@ -58,48 +74,74 @@ impl fmt::Display for Defect {
 pub fn defects(drawing: &Shape) -> Vec<Defect> {
     let parts = parts(drawing);
     let mut found = Vec::new();
-    for (index, text) in parts.iter().enumerate().filter(|it| it.1.is_text()) {
-        let mut report = |cause, other: &Part<'_>| {
-            let id = text.panel.and_then(|it| it.attribute("data-element"));
-            let name = if other.is_text() { other.shape.content() } else { other.shape.class() };
-            found.push(Defect {
-                cause,
-                panel: id.map(ToString::to_string).unwrap_or_default(),
-                text: text.shape.content().to_owned(),
-                obstacle: name.to_owned(),
-                is_moving: text.is_moving || other.is_moving,
-            });
-        };
-        let glyphs = text.bounds.inset(-TOLERANCE);
-        if parts::number(text.shape, "font-size") < FONT_SIZE_MIN {
-            report(Cause::TooSmall, text);
-        }
-        let card = parts[..index].iter().rfind(|it| it.shape.class().starts_with("fig-card"));
-        if let Some(card) = card.filter(|_| text.panel.is_some() && !text.is_mark())
-            && !card.bounds.contains_rect(glyphs)
-        {
-            report(Cause::OutsidePanel, card);
-        }
-        let backdrop = parts[..index].iter().rposition(|it| it.fill >= OPAQUE && it.holds(glyphs));
-        for (position, other) in parts.iter().enumerate().skip(backdrop.unwrap_or(0)) {
-            let is_above = position > index;
-            let is_line = other.stroke > 0.0
-                && (is_above || other.stroke < BAND_WIDTH)
-                && other.shape.class() != "fig-strike";
-            let cause = if other.is_text() {
-                (is_above && other.bounds.overlaps(glyphs)).then_some(Cause::Text)
-            } else if is_above && other.fill >= OPAQUE {
-                (other.holds(glyphs) || other.crosses(glyphs)).then_some(Cause::Fill)
-            } else {
-                (is_line && other.crosses(glyphs)).then_some(Cause::Line)
-            };
-            if let Some(cause) = cause {
-                let is_mark = other.is_mark() && other.stroke < BAND_WIDTH && !text.is_mark();
-                report(if is_mark { Cause::Mark } else { cause }, other);
-            }
+    for (index, part) in parts.iter().enumerate() {
+        if part.is_text() {
+            found.extend(text_defects(part, &parts[..index], &parts[index + 1..]));
         }
     }
     found
+}
+
+/// The defects of one text, given the parts that are painted below and above it.
+fn text_defects(text: &Part<'_>, below: &[Part<'_>], above: &[Part<'_>]) -> Vec<Defect> {
+    let glyphs = text.bounds.inset(-TOLERANCE);
+    let mut found = Vec::new();
+
+    if parts::number(text.shape, "font-size") < FONT_SIZE_MIN {
+        found.push(Defect::new(Cause::TooSmall, text, text));
+    }
+    if let Some(card) = enclosing_card(text, below)
+        && !card.bounds.contains_rect(glyphs)
+    {
+        found.push(Defect::new(Cause::OutsidePanel, text, card));
+    }
+
+    // Below the text, only thin lines disturb it, and an opaque backdrop hides the earlier ones.
+    let backdrop = below.iter().rposition(|part| part.fill >= OPAQUE && part.holds(glyphs));
+    for part in &below[backdrop.unwrap_or(0)..] {
+        if part.stroke < BAND_WIDTH && strikes_through(part, glyphs) {
+            found.push(obstruction(Cause::Line, text, part));
+        }
+    }
+
+    // Above the text, anything that touches it is in the way.
+    for part in above {
+        if let Some(cause) = covers(part, glyphs) {
+            found.push(obstruction(cause, text, part));
+        }
+    }
+    found
+}
+
+/// The card of a text's panel, which must contain the text. A highlight's number may stick out.
+fn enclosing_card<'a>(text: &Part<'_>, below: &'a [Part<'a>]) -> Option<&'a Part<'a>> {
+    if text.panel.is_none() || text.is_mark() {
+        return None;
+    }
+    below.iter().rfind(|part| part.shape.class().starts_with("fig-card"))
+}
+
+/// How a part that is painted later covers the glyphs, if it does.
+fn covers(part: &Part<'_>, glyphs: Rect) -> Option<Cause> {
+    if part.is_text() {
+        part.bounds.overlaps(glyphs).then_some(Cause::Text)
+    } else if part.fill >= OPAQUE {
+        (part.holds(glyphs) || part.crosses(glyphs)).then_some(Cause::Fill)
+    } else {
+        strikes_through(part, glyphs).then_some(Cause::Line)
+    }
+}
+
+/// True if a line crosses the glyphs, other than one that strikes them out on purpose.
+fn strikes_through(part: &Part<'_>, glyphs: Rect) -> bool {
+    let is_line = !part.is_text() && part.stroke > 0.0;
+    is_line && part.shape.class() != "fig-strike" && part.crosses(glyphs)
+}
+
+/// The defect of an obstructed text. The outline or number of a highlight has a cause of its own.
+fn obstruction(cause: Cause, text: &Part<'_>, obstacle: &Part<'_>) -> Defect {
+    let is_highlight = obstacle.is_mark() && obstacle.stroke < BAND_WIDTH && !text.is_mark();
+    Defect::new(if is_highlight { Cause::Mark } else { cause }, text, obstacle)
 }
 
 /// Fails on the defects that no panel may have, however crowded a random run makes it. Only there
