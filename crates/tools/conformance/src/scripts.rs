@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use quorate_builtin_lessons::examples_of;
-use quorate_core::{AnyProtocol, Bugs, Compartment, Language, NodeId};
+use quorate_core::{
+    AnyProtocol, Bugs, Compartment, Language, Meta, NodeId, NodeView, RuleFired, Text,
+};
 use quorate_diagram::compartments;
 use quorate_protocol_harness::released;
 use quorate_scenario::limits::NODES_MAX;
@@ -76,60 +78,85 @@ pub fn scripts_round_trip_through_both_syntaxes(protocol: &'static dyn AnyProtoc
     failures.report();
 }
 
+/// Steps through every example, and checks what the user would see after each event.
 pub fn views_are_valid_after_every_event(protocol: &'static dyn AnyProtocol) {
     let mut failures = Failures::default();
     let meta = protocol.meta();
     for example in examples_of(meta.id) {
         let name = format!("{}/{}", meta.id, example.id);
         let scenario = parse(protocol, example.script());
+        let end = end_time(&scenario);
+
         let mut run = scenario.start();
         let mut record = Record::new(Detail::All);
-        let end = end_time(&scenario);
         while run.has_work_before(end) && run.step(&mut record) {
-            let world = run.world();
-            let processes = world.processes();
-            for process in
-                changed_nodes(world, &record).iter().filter_map(|index| processes.get(*index))
-            {
-                let view = process.node.view(&world.setup().parameters);
-                let is_known = meta.roles.iter().any(|role| role.id == view.role.id);
-                failures.check(is_known, || format!("{name}: unknown role {}", view.role.id));
-                let has_zero_threshold = view.meter.as_ref().is_some_and(|meter| meter.needed == 0);
-                failures.check(!has_zero_threshold, || {
-                    format!("{name}: a progress indicator has a threshold of zero")
-                });
-                for table in &view.tables {
-                    // Table titles are headings and must be capitalized. Other view text can
-                    // appear mid-sentence.
-                    let title = table.title.as_str(Language::English);
-                    let is_lowercase =
-                        title.starts_with(|character: char| character.is_lowercase());
-                    failures.check(!is_lowercase, || {
-                        format!("{name}: table title {title:?} is not capitalized")
-                    });
-                }
-                for language in Language::ALL {
-                    let headline = view.headline.render(language);
-                    failures.check(!headline.trim().is_empty(), || {
-                        format!("{name}: a node has no status label")
-                    });
-                }
+            for view in changed_views(run.world(), &record) {
+                check_view(meta, &view, &name, &mut failures);
             }
+            // Draining the record leaves only the next step's events in it.
             for fired in record.events.drain(..).flat_map(|event| event.rules) {
-                // Client rules do not cite a paper and are not listed in the protocol's
-                // metadata.
-                let is_listed = fired.rule.source.is_empty()
-                    || meta.rules.iter().any(|rule| **rule == *fired.rule);
-                let id = fired.rule.id;
-                failures.check(is_listed, || format!("{name}: rule {id} is not in META.rules"));
-                let narrations = Language::ALL.map(|language| fired.text.render(language));
-                failures.check(narrations.iter().all(|text| !text.trim().is_empty()), || {
-                    format!("{name}: rule {id} has empty narration")
-                });
+                check_fired_rule(meta, &fired, &name, &mut failures);
             }
         }
     }
     failures.report();
+}
+
+/// Checks a node's role, progress indicator, table titles and status label.
+fn check_view(meta: &Meta, view: &NodeView, example: &str, failures: &mut Failures) {
+    let is_known_role = meta.roles.iter().any(|role| role.id == view.role.id);
+    failures.check(is_known_role, || format!("{example}: unknown role {}", view.role.id));
+
+    if let Some(meter) = &view.meter {
+        failures.check(meter.needed > 0, || {
+            format!("{example}: a progress indicator has a threshold of zero")
+        });
+    }
+
+    // Table titles are headings and must be capitalized. Other view text can appear mid-sentence.
+    for table in &view.tables {
+        let title = table.title.as_str(Language::English);
+        failures.check(!title.starts_with(char::is_lowercase), || {
+            format!("{example}: table title {title:?} is not capitalized")
+        });
+    }
+
+    failures
+        .check(is_never_blank(&view.headline), || format!("{example}: a node has no status label"));
+}
+
+/// Checks that the protocol declares a rule that fired, and narrates it.
+fn check_fired_rule(meta: &Meta, fired: &RuleFired, example: &str, failures: &mut Failures) {
+    let id = fired.rule.id;
+
+    // Client rules do not cite a paper and are not listed in the protocol's metadata.
+    let is_client_rule = fired.rule.source.is_empty();
+    let is_listed = meta.rules.iter().any(|rule| **rule == *fired.rule);
+    failures.check(is_client_rule || is_listed, || {
+        format!("{example}: rule {id} is not in META.rules")
+    });
+
+    failures
+        .check(is_never_blank(&fired.text), || format!("{example}: rule {id} has empty narration"));
+}
+
+/// True if a text has visible characters in every language.
+fn is_never_blank(text: &Text) -> bool {
+    Language::ALL.iter().all(|language| !text.render(*language).trim().is_empty())
+}
+
+/// Returns the views that may have changed. In a large cluster, returns only those of the nodes
+/// that recently handled an event.
+fn changed_views(world: &World, record: &Record) -> Vec<NodeView> {
+    let processes = world.processes();
+    let indices: Vec<usize> = if processes.len() <= usize::from(NODES_MAX) {
+        (0..processes.len()).collect()
+    } else {
+        let locations = record.events.iter().filter_map(|event| event.location);
+        locations.filter(|location| !location.is_client()).map(NodeId::index).collect()
+    };
+    let changed = indices.into_iter().filter_map(|index| processes.get(index));
+    changed.map(|process| process.node.view(&world.setup().parameters)).collect()
 }
 
 pub fn compartment_counts_match_node_states(protocol: &'static dyn AnyProtocol) {
@@ -168,16 +195,6 @@ pub fn compartment_counts_match_node_states(protocol: &'static dyn AnyProtocol) 
 
 /// How many times per run the test counts the nodes in each epidemic state (compartment).
 const SAMPLE_COUNT: u64 = 20;
-
-/// Returns the nodes whose views may have changed. In a large cluster, returns only the nodes that
-/// recently handled an event.
-fn changed_nodes(world: &World, record: &Record) -> Vec<usize> {
-    if world.processes().len() <= usize::from(NODES_MAX) {
-        return (0..world.processes().len()).collect();
-    }
-    let locations = record.events.iter().filter_map(|event| event.location);
-    locations.filter(|location| !location.is_client()).map(NodeId::index).collect()
-}
 
 pub fn released_links_replay_unchanged(protocol: &'static dyn AnyProtocol) {
     let records = released::records().filter(|record| record.needs_only(protocol));
