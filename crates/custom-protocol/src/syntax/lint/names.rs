@@ -15,12 +15,49 @@ const BUILT_IN_FIELDS: &str = "id client seq op key value expected mismatch disk
     is_odd is_even is_zero chars bytes bits start end tag";
 /// The number of names to compare with each other.
 const NAMES_MAX: usize = 200;
+/// Two message types that agree in this many initial bytes may be meant as the same one.
+const TYPE_PREFIX_BYTES: usize = 3;
+
+/// A name or a string, with the index of a token that contains it.
+#[derive(Clone, Copy)]
+struct Mention<'a> {
+    name: &'a str,
+    index: usize,
+}
+
+/// A script's string literals, by their use.
+struct Strings<'a> {
+    /// The strings that a variable or field is compared with.
+    handled: BTreeSet<&'a str>,
+    /// All other strings, each with the index of its last token.
+    produced: BTreeMap<&'a str, usize>,
+    /// The strings that are concatenated or interpolated into longer ones.
+    fragments: Vec<&'a str>,
+}
+
+impl<'a> Strings<'a> {
+    /// True if the script contains the string, or may build it at run time.
+    fn may_produce(&self, name: &str) -> bool {
+        self.produced.contains_key(name)
+            || self.fragments.iter().any(|fragment| !fragment.is_empty() && name.contains(fragment))
+    }
+
+    /// The first produced string, in alphabetical order, that satisfies `test`.
+    fn find_produced(&self, test: &dyn Fn(&Mention<'a>) -> bool) -> Option<Mention<'a>> {
+        self.produced.iter().map(|(&name, &index)| Mention { name, index }).find(test)
+    }
+}
 
 impl<'a> Access<'a> {
     /// The start of the path, if it names a field of `this` or `this.disk`.
     fn state_field(&self) -> Option<&[&'a str]> {
         let length = if self.path.get(1) == Some(&"disk") { 3 } else { 2 };
         self.path.get(..length).filter(|it| it[0] == "this" && !it.contains(&"[]"))
+    }
+
+    /// True for a path such as `msg.type`.
+    fn is_message_type(&self) -> bool {
+        matches!(self.path[..], [_, "type"])
     }
 
     fn sets_state_field(&self) -> bool {
@@ -30,10 +67,10 @@ impl<'a> Access<'a> {
 
 impl Code<'_> {
     /// Points to a similar name, without guessing which of the two is misspelled.
-    fn warn(&self, index: usize, message: &Localized, other: Option<(&str, usize)>) -> Diagnostic {
+    fn warn(&self, index: usize, message: &Localized, other: Option<Mention<'_>>) -> Diagnostic {
         self.outline.lexemes[index].error(Localized::new(&|language| {
             let message = message.get(language);
-            let Some((other, index)) = other else { return message.to_owned() };
+            let Some(Mention { name: other, index }) = other else { return message.to_owned() };
             let line = self.outline.lexemes[index].line;
             tr!(language, "{message}; line {line} has `{other}`")
         }))
@@ -92,7 +129,8 @@ impl Code<'_> {
                 localized!("`{field}` is never set, so it is always `()`")
             };
             let other = other.map(|(path, uses)| (path.join("."), uses[0].start));
-            Some(self.warn(first.start, &message, other.as_ref().map(|it| (&*it.0, it.1))))
+            let other = other.as_ref().map(|(name, index)| Mention { name, index: *index });
+            Some(self.warn(first.start, &message, other))
         });
         warnings.collect::<Vec<_>>().into_iter()
     }
@@ -122,7 +160,7 @@ impl Code<'_> {
                     .unwrap_or_else(|| localized!("the field `{name}` is never set"))
             };
             let other = keys.iter().find(|(it, _)| is_misspelling(name, it));
-            Some(self.warn(index, &message, other.map(|(name, index)| (*name, *index))))
+            Some(self.warn(index, &message, other.map(|(&name, &index)| Mention { name, index })))
         })
     }
 
@@ -144,47 +182,98 @@ impl Code<'_> {
         strings
     }
 
-    /// Unfinished code may handle what it does not send yet, so only a mismatch counts there.
+    /// Warns about each string that a handler compares a value with, but that no code produces.
     pub(super) fn strings(&self, is_unfinished: bool) -> impl Iterator<Item = Diagnostic> {
-        let value = |index: usize| &*self.outline.lexemes[index].text;
         let comparisons = self.comparisons();
-        let handled: BTreeSet<_> = comparisons.keys().map(|it| value(*it)).collect();
-        let produced = self.tokens(Kind::String).filter(|it| !comparisons.contains_key(it));
-        let produced: BTreeMap<_, _> = produced.map(|it| (value(it), it)).collect();
-        let parts = self.tokens(Kind::String).filter(|it| {
-            [self.before(*it), self.text(it + 1)].contains(&"+") || self.before(*it) == "}"
-        });
-        let parts: Vec<_> = parts.chain(self.tokens(Kind::Template)).map(value).collect();
-        let timer = self.last_parameter("on_timer");
+        let strings = self.classify_strings(&comparisons);
         comparisons.into_iter().take(NAMES_MAX).filter_map(move |(index, subject)| {
-            let name = value(index);
-            let may_be_built = parts.iter().any(|it| !it.is_empty() && name.contains(it));
-            if produced.contains_key(name) || may_be_built || !self.in_handler(index) {
+            let name = self.string_value(index);
+            if strings.may_produce(name) || !self.in_handler(index) {
                 return None;
             }
-            let mut others = produced.iter().map(|(name, index)| (*name, *index));
-            let other = others.clone().find(|it| is_misspelling(name, it.0));
-            let mut unhandled = |keyword| {
-                others.find(|it| {
-                    self.text(it.1.wrapping_sub(2)) == keyword && !handled.contains(it.0)
-                })
-            };
-            let is_timer = self.outline.function_at(index)?.name.text == "on_timer";
-            let (message, mismatch) = match subject.path[..] {
-                [_, "type"] => (
-                    localized!("the message type `{name}` is handled, but never sent"),
-                    unhandled("type").filter(|it| it.0.get(..3) == name.get(..3)),
-                ),
-                [variable] if is_timer && Some(variable) == timer => {
-                    (localized!("the timer `{name}` is handled, but never set"), None)
-                }
-                _ if matches!(name, "true" | "false") => {
-                    (instead_of(&format!("\"{name}\""), name), None)
-                }
-                _ => (other.map(|_| localized!("the string `{name}` is never assigned"))?, None),
-            };
-            let other = other.or(mismatch);
-            (other.is_some() || !is_unfinished).then(|| self.warn(index, &message, other))
+
+            // Unfinished code may handle what it does not send yet, so only a mismatch counts.
+            let similar = self.similar_string(name, subject, &strings);
+            if is_unfinished && similar.is_none() {
+                return None;
+            }
+
+            let message = self.unproduced_string(index, subject, similar.is_some())?;
+            Some(self.warn(index, &message, similar))
         })
+    }
+
+    /// Sorts the string literals into those that are compared with something and the others.
+    fn classify_strings(&self, comparisons: &BTreeMap<usize, &Access<'_>>) -> Strings<'_> {
+        let mut strings =
+            Strings { handled: BTreeSet::new(), produced: BTreeMap::new(), fragments: Vec::new() };
+        for index in self.tokens(Kind::String) {
+            let value = self.string_value(index);
+            if comparisons.contains_key(&index) {
+                strings.handled.insert(value);
+            } else {
+                strings.produced.insert(value, index);
+            }
+
+            let is_concatenated = self.before(index) == "+" || self.text(index + 1) == "+";
+            let ends_template = self.before(index) == "}";
+            if is_concatenated || ends_template {
+                strings.fragments.push(value);
+            }
+        }
+        strings.fragments.extend(self.tokens(Kind::Template).map(|index| self.string_value(index)));
+        strings
+    }
+
+    /// The produced string that the author probably meant when comparing `subject` with `name`.
+    fn similar_string<'s>(
+        &self,
+        name: &str,
+        subject: &Access<'_>,
+        strings: &Strings<'s>,
+    ) -> Option<Mention<'s>> {
+        let misspelling = strings.find_produced(&|other| is_misspelling(name, other.name));
+        if misspelling.is_some() || !subject.is_message_type() {
+            return misspelling;
+        }
+
+        // A type that is sent but never handled may be a longer or shorter form of the same name.
+        let unhandled_type = strings.find_produced(&|other| {
+            let key = self.text(other.index.wrapping_sub(2));
+            key == "type" && !strings.handled.contains(other.name)
+        })?;
+        let has_same_prefix =
+            unhandled_type.name.get(..TYPE_PREFIX_BYTES) == name.get(..TYPE_PREFIX_BYTES);
+        has_same_prefix.then_some(unhandled_type)
+    }
+
+    /// Explains why `subject` never equals the string at `index`. A string of unknown purpose may
+    /// come from outside the script, so it gets a warning only if the script has a similar one.
+    fn unproduced_string(
+        &self,
+        index: usize,
+        subject: &Access<'_>,
+        has_similar: bool,
+    ) -> Option<Localized> {
+        let name = self.string_value(index);
+        let function = self.outline.function_at(index)?;
+        let is_timer_name = function.name.text == "on_timer"
+            && self.last_parameter("on_timer").is_some_and(|timer| subject.path == [timer]);
+
+        if subject.is_message_type() {
+            Some(localized!("the message type `{name}` is handled, but never sent"))
+        } else if is_timer_name {
+            Some(localized!("the timer `{name}` is handled, but never set"))
+        } else if matches!(name, "true" | "false") {
+            Some(instead_of(&format!("\"{name}\""), name))
+        } else if has_similar {
+            Some(localized!("the string `{name}` is never assigned"))
+        } else {
+            None
+        }
+    }
+
+    fn string_value(&self, index: usize) -> &str {
+        &self.outline.lexemes[index].text
     }
 }
