@@ -10,7 +10,7 @@ use quorate_core::text::format_duration;
 use quorate_core::{Argument, NodeId, Position, RuleFired, Tick, TimerKind, Tone, phrase, tr};
 
 use super::{diagram_elections, rules, view};
-use crate::message::{Message, Repair, Synchronization};
+use crate::message::{Message, Repair};
 use crate::settings::Settings;
 use crate::state::extensions::SyncReason;
 use crate::state::quorum::Quorums;
@@ -113,46 +113,59 @@ fn annotate(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position]
     let cluster = run.cluster::<Zab>();
     let quorums = Quorums::new(cluster.parameters, cluster.len());
     let is_weighted = quorums.voters().any(|node| quorums.weight(node) != 1);
+
     for (node, row) in run.nodes().zip(&mut matrix.rows) {
         if is_weighted {
-            let weight = quorums.weight(node);
-            row.header.text = tr!(run, "weight {weight}");
+            row.header.text = tr!(run, "weight {weight}", weight = quorums.weight(node));
         }
+
         let Some(disk) = cluster.durable(node) else { continue };
-        let leader =
-            cluster.volatile(node).filter(|server| matches!(server.role, RoleState::Leading(_)));
-        // The cache matters only if it omits part of the history.
-        let cache = leader.map(|server| &server.committed_log.recent).filter(|cache| {
-            cache.len() < LogTail::LENGTH
-                && leader.is_some_and(|server| (cache.len() as u64) < server.applied_slot)
-        });
-        let incoming = run.in_flight.iter().filter(|transit| transit.to == node);
-        let kept =
-            incoming.filter_map(|transit| transit.message.downcast_ref()).find_map(|message| {
-                match message {
-                    &Message::Synchronize(Synchronization {
-                        repair: Repair::Truncate(last),
-                        ..
-                    }) => Some(view::position(last)),
-                    _ => None,
-                }
-            });
+        let cached = cached_positions(run, node);
+        let last_kept = pending_truncation(run, node);
         for (tile, position) in row.tiles.iter_mut().zip(positions) {
-            if tile.spans {
+            let is_snapshot = tile.spans;
+            let is_truncated = last_kept.is_some_and(|last| *position > last);
+            if is_snapshot {
                 tile.note = run.store_text(&disk.log.snapshot.state);
-            } else if tile.look != Look::Empty && kept.is_some_and(|last| last < *position) {
+            } else if is_truncated && tile.look != Look::Empty {
                 tile.look = Look::Pending(Tone::Rejection);
                 tile.note = tr!(run, "to be deleted").to_owned();
-            } else if cache.is_some_and(|cache| {
-                cache.iter().any(|cached| view::position(cached.zxid) == *position)
-            }) {
+            } else if cached.contains(position) {
                 tile.note = tr!(run, "cached").to_owned();
             }
         }
-        if let Some(last) = kept {
+
+        // An unlabeled line marks the point at which the log will be truncated.
+        if let Some(last) = last_kept {
             matrix.divider = Some((last.render(), String::new()));
         }
     }
+}
+
+/// The transactions to mark as cached. Only a leader's cache matters, because it determines the
+/// synchronization method, and only if it omits part of the history that the diagram can show.
+fn cached_positions(run: &DiagramSource<'_>, node: NodeId) -> Vec<Position> {
+    let Some(server) = run.cluster::<Zab>().volatile(node) else { return Vec::new() };
+    let cache = &server.committed_log.recent;
+    let is_leader = matches!(server.role, RoleState::Leading(_));
+    let is_partial = cache.len() < LogTail::LENGTH && (cache.len() as u64) < server.applied_slot;
+    if !is_leader || !is_partial {
+        return Vec::new();
+    }
+    cache.iter().map(|transaction| view::position(transaction.zxid)).collect()
+}
+
+/// The last position that a server will keep, if a TRUNC is in flight to it.
+fn pending_truncation(run: &DiagramSource<'_>, node: NodeId) -> Option<Position> {
+    for transit in &run.in_flight {
+        if transit.to == node
+            && let Some(Message::Synchronize(synchronization)) = transit.message.downcast_ref()
+            && let Repair::Truncate(last_kept) = synchronization.repair
+        {
+            return Some(view::position(last_kept));
+        }
+    }
+    None
 }
 
 pub(super) fn zxid(Zxid { epoch, counter }: Zxid) -> String {
