@@ -1,13 +1,16 @@
 //! Shows a network partition in a figure. The divider is solid while the links are cut, and dashed
 //! for a while after they heal.
 
-use quorate_core::diagrams::{CutLinks, DiagramSource, Fate, Figure, Header, Transit, names};
+use quorate_core::diagrams::{
+    CutLinks, DiagramSource, Fate, Figure, Header, Matrix, Transit, names,
+};
 use quorate_core::text::format_duration;
 use quorate_core::time::SECOND;
 use quorate_core::{CompactSort, NodeId, NodeSet, Tick, tr};
 use quorate_simulator::components;
 
 use super::canvas::{Canvas, area};
+use super::matrix_fit::UNMERGED_MAX;
 use crate::graphics::pen::Pen;
 use crate::{Area, Point, Size};
 
@@ -18,6 +21,8 @@ pub(super) const DIVIDER_HEIGHT: f64 = 22.0;
 const BADGE_HEIGHT: f64 = 18.0;
 const BADGE_PADDING: f64 = 9.0;
 const SWATCH_WIDTH: f64 = 26.0;
+/// The distance between the swatch and the text of the legend entry.
+const SWATCH_GAP: f64 = 6.0;
 /// Longer lists of nodes or links are abbreviated.
 const LISTED_MAX: usize = 6;
 const OUTSIDER_RADIUS: f64 = 13.0;
@@ -51,6 +56,11 @@ impl<'a> Partition<'a> {
                     transit.ends_at >= since && healed_at.is_none_or(|at| transit.sent_at <= at)
                 }
             }
+    }
+
+    /// True if a link between two of the nodes is cut.
+    fn separates(&self, nodes: NodeSet) -> bool {
+        nodes.iter().any(|from| nodes.iter().any(|to| self.cuts.contains(from, to)))
     }
 
     fn with_status(&self, run: &DiagramSource<'_>, subject: &str) -> String {
@@ -144,65 +154,96 @@ impl Canvas<'_> {
     /// divider of its own.
     pub(super) fn partition_key(&mut self) {
         let Some(partition) = &self.partition else { return };
-        let nodes: NodeSet = match &self.panel.figure {
+
+        // A ring shows the nodes that are cut off from it, if there is room.
+        if let Figure::Ring(ring) = &self.panel.figure
+            && let Some(outsiders) = self.drawable_outsiders(&ring.members)
+        {
+            self.outsiders(&outsiders);
+            return;
+        }
+
+        if partition.separates(self.nodes_needing_key()) {
+            // A figure does not draw single cut links, so they have no symbol to explain.
+            let has_swatch = partition.sides.len() > 1;
+            let text = self.key_text(partition);
+            self.draw_key(&text, has_swatch);
+        }
+    }
+
+    /// The nodes that share a side with no member of a ring, if there are any and they fit.
+    fn drawable_outsiders(&self, members: &[NodeId]) -> Option<Vec<NodeId>> {
+        if members.is_empty() || self.is_compact {
+            return None;
+        }
+        let is_outside =
+            |node: &NodeId| members.iter().all(|member| self.side(*member) != self.side(*node));
+        let outsiders: Vec<_> = self.run.nodes().filter(is_outside).collect();
+        (1..=LISTED_MAX).contains(&outsiders.len()).then_some(outsiders)
+    }
+
+    /// The nodes between which a cut link calls for a key. Usually, they are those of the figure.
+    fn nodes_needing_key(&self) -> NodeSet {
+        match &self.panel.figure {
+            Figure::Matrix(matrix) if self.has_labeled_divider(matrix) => NodeSet::default(),
             Figure::Matrix(matrix) => {
-                let rows = matrix.rows.iter().map(|it| subject(&it.header));
-                let shows_all = matrix.rows.len() <= super::matrix_fit::UNMERGED_MAX;
-                if shows_all && !self.boundaries(rows.clone()).is_empty() {
-                    return;
-                }
-                rows.chain(matrix.columns.iter().map(subject)).flatten().collect()
+                let row_headers = matrix.rows.iter().map(|row| &row.header);
+                row_headers.chain(&matrix.columns).filter_map(subject).collect()
             }
-            Figure::Ring(ring) if ring.members.is_empty() => return,
+            Figure::Ring(ring) if ring.members.is_empty() => NodeSet::default(),
             // Without the key to a partition that does not divide them, two rings fit on a phone.
             Figure::Ring(ring) if self.is_compact && !self.is_marked("partition") => {
                 ring.members.iter().copied().collect()
             }
-            Figure::Ring(ring) => {
-                let is_outside = |it: &NodeId| {
-                    ring.members.iter().all(|member| self.side(*member) != self.side(*it))
-                };
-                let outsiders: Vec<_> = self.run.nodes().filter(is_outside).collect();
-                if !self.is_compact && (1..=LISTED_MAX).contains(&outsiders.len()) {
-                    return self.outsiders(&outsiders);
-                }
-                self.run.nodes().collect()
+            Figure::Ring(_) => self.run.nodes().collect(),
+            Figure::PositionRing(ring) => ring.members.iter().map(|member| member.node).collect(),
+            Figure::Lanes(history) => history.lanes.iter().map(|lane| lane.node).collect(),
+            Figure::Sets(figure) => {
+                let owners = figure.sets.iter().filter_map(|set| set.owner);
+                figure.members.iter().map(|&(node, _)| node).chain(owners).collect()
             }
-            Figure::PositionRing(it) => it.members.iter().map(|member| member.node).collect(),
-            Figure::Lanes(it) => it.lanes.iter().map(|lane| lane.node).collect(),
-            Figure::Sets(it) => {
-                let owners = it.sets.iter().filter_map(|set| set.owner);
-                it.members.iter().map(|member| member.0).chain(owners).collect()
+            // A comparison does not draw a healed partition.
+            Figure::Comparison(_) if self.is_healed() => NodeSet::default(),
+            Figure::Comparison(comparison) => {
+                comparison.candidates.iter().filter_map(|candidate| candidate.node).collect()
             }
-            Figure::Comparison(_) if self.is_healed() => return,
-            Figure::Comparison(it) => it.candidates.iter().filter_map(|row| row.node).collect(),
             Figure::Tree(trees) => trees.iter().map(|tree| tree.owner).collect(),
-            Figure::Plot(_) | Figure::Phases(_) | Figure::VerticalPhases(_) => return,
-        };
-        if !nodes.iter().any(|from| nodes.iter().any(|to| partition.cuts.contains(from, to))) {
-            return;
+            Figure::Plot(_) | Figure::Phases(_) | Figure::VerticalPhases(_) => NodeSet::default(),
         }
-        let mut text = partition.describe(self.run);
-        // A comparison may show responses that arrived before the links were cut.
-        if matches!(self.panel.figure, Figure::Comparison(_)) {
-            let time = format_duration(partition.cuts.since);
-            let dated = tr!(self.run, "{subject}, since {time}", subject = text.as_str());
-            if self.measure(Pen::LABEL, &dated) + SWATCH_WIDTH + 6.0 <= self.width {
-                text = dated;
-            }
+    }
+
+    /// True if a matrix gives each node its own row, and the partition runs between the rows.
+    fn has_labeled_divider(&self, matrix: &Matrix) -> bool {
+        let nodes = matrix.rows.iter().map(|row| subject(&row.header));
+        matrix.rows.len() <= UNMERGED_MAX && !self.boundaries(nodes).is_empty()
+    }
+
+    /// Describes the partition. A comparison may show responses that arrived before the links were
+    /// cut, so its key also gives the time of the cut, if that fits.
+    fn key_text(&self, partition: &Partition<'_>) -> String {
+        let description = partition.describe(self.run);
+        if !matches!(self.panel.figure, Figure::Comparison(_)) {
+            return description;
         }
-        let has_divider = partition.sides.len() > 1;
-        let indent = if has_divider { SWATCH_WIDTH + 6.0 } else { 0.0 };
-        let width = self.measure(Pen::LABEL, &text).min(self.width - indent);
+        let time = format_duration(partition.cuts.since);
+        let dated = tr!(self.run, "{subject}, since {time}", subject = description.as_str());
+        let fits = self.measure(Pen::LABEL, &dated) + SWATCH_WIDTH + SWATCH_GAP <= self.width;
+        if fits { dated } else { description }
+    }
+
+    /// Adds the key below the figure. Its swatch is a short piece of the divider.
+    fn draw_key(&mut self, text: &str, has_swatch: bool) {
+        let indent = if has_swatch { SWATCH_WIDTH + SWATCH_GAP } else { 0.0 };
+        let text_width = self.measure(Pen::LABEL, text).min(self.width - indent);
         self.y += DIVIDER_HEIGHT;
-        let bounds = area(0.0, self.y - BADGE_HEIGHT, indent + width, BADGE_HEIGHT);
-        let at = |x| Point::new(x, bounds.center().y);
-        self.element("partition", bounds, &text, |canvas| {
-            // A figure does not draw single cut links, so they have no symbol to explain.
-            if has_divider {
-                canvas.divider(at(0.0), at(SWATCH_WIDTH));
+        let bounds = area(0.0, self.y - BADGE_HEIGHT, indent + text_width, BADGE_HEIGHT);
+
+        let y = bounds.center().y;
+        self.element("partition", bounds, text, |canvas| {
+            if has_swatch {
+                canvas.divider(Point::new(0.0, y), Point::new(SWATCH_WIDTH, y));
             }
-            canvas.text(Pen::LABEL.start(), at(indent), width, &text);
+            canvas.text(Pen::LABEL.start(), Point::new(indent, y), text_width, text);
         });
     }
 
