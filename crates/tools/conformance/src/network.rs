@@ -1,6 +1,6 @@
 //! Checks how the panels of a drawing show the network: its messages and its partitions.
 
-use quorate_core::{Language, NodeId};
+use quorate_core::{Kind, Language, NodeId};
 use quorate_diagram::Shape;
 use quorate_simulator::World;
 
@@ -35,33 +35,67 @@ pub fn problem(drawing: &Shape, world: &World) -> Option<String> {
 /// Every pill has text, and the panel labels each kind of message whose line it draws.
 fn unlabeled_message(panel: &Shape, world: &World) -> Option<String> {
     let pills = [find_all(panel, "fig-message"), find_all(panel, "fig-label")].concat();
-    // A ring's token is a symbol, which its card explains.
-    let symbols =
-        descendants(panel).iter().filter(|it| it.class().starts_with("fig-token")).count();
-    if pills.iter().filter(|it| texts(it).is_empty()).count() > symbols {
+    if has_blank_pill(panel, &pills) {
         return Some("draws a message without text".to_owned());
     }
+
+    let shown_names = shown_names(panel, &pills);
+    for kind in world.setup().protocol.meta().message_kinds {
+        let line_labels = line_labels(panel, kind);
+        let Some(example) = line_labels.first() else { continue };
+
+        // The panel may show a message's label or its kind's name, and may cut off the end.
+        let kind_names = Language::ALL.map(|language| kind.label.as_str(language));
+        let is_shown = |full: &&str| shown_names.iter().any(|shown| full.starts_with(shown));
+        if !line_labels.iter().chain(&kind_names).any(is_shown) {
+            return Some(format!("does not label the message {example:?}"));
+        }
+    }
+    None
+}
+
+/// True if a pill lacks text. A ring's token needs none: it is a symbol, which its card explains.
+fn has_blank_pill(panel: &Shape, pills: &[&Shape]) -> bool {
+    let blank_pills = pills.iter().filter(|pill| texts(pill).is_empty()).count();
+    let tokens =
+        descendants(panel).iter().filter(|shape| shape.class().starts_with("fig-token")).count();
+    blank_pills > tokens
+}
+
+/// The texts in a panel that could name a message.
+fn shown_names<'a>(panel: &'a Shape, pills: &[&'a Shape]) -> Vec<&'a str> {
     // Outside a pill, a single letter is a node's name.
-    let words = texts(panel).into_iter().filter(|it| it.len() > 1);
-    let texts: Vec<_> = words.chain(pills.iter().flat_map(|it| texts(it))).collect();
-    let elements = find_all(panel, "fig-element");
-    world.setup().protocol.meta().message_kinds.iter().find_map(|kind| {
-        let suffix = format!("/{}", kind.id);
-        let lines = elements.iter().filter(|it| id(it).ends_with(&suffix));
-        // A line's tooltip reads "A → B: label, fate".
-        let tooltips = lines.flat_map(|it| it.children()).filter(|it| it.tag() == "title");
-        let labels = tooltips.filter_map(|it| it.content().split_once(": "));
-        let labels = labels.filter(|it| it.0.contains('→'));
-        let mut labels: Vec<_> = labels.map(|it| it.1).collect();
-        let first = *labels.first()?;
-        labels.extend(Language::ALL.map(|it| kind.label.as_str(it)));
-        let is_named = texts.iter().any(|text| {
-            // The label of a lost message ends with a remark in parentheses.
-            let name = text.split(['(', '（']).next().unwrap_or_default().trim_end();
-            !name.is_empty() && labels.iter().any(|label| label.starts_with(name))
-        });
-        (!is_named).then(|| format!("does not label the message {first:?}"))
-    })
+    let mut candidates = texts(panel);
+    candidates.retain(|text| text.len() > 1);
+    for pill in pills {
+        candidates.extend(texts(pill));
+    }
+    candidates.into_iter().map(without_remark).filter(|name| !name.is_empty()).collect()
+}
+
+/// Removes the remark in parentheses with which the label of a lost message ends.
+fn without_remark(label: &str) -> &str {
+    let end = label.find(['(', '（']).unwrap_or(label.len());
+    label[..end].trim_end()
+}
+
+/// The label and fate of each message of this kind whose line the panel draws.
+fn line_labels<'a>(panel: &'a Shape, kind: &Kind) -> Vec<&'a str> {
+    let suffix = format!("/{}", kind.id);
+    let mut lines = find_all(panel, "fig-element");
+    lines.retain(|element| id(element).ends_with(&suffix));
+
+    // A line's tooltip reads "A → B: label, fate".
+    let mut labels = Vec::new();
+    for child in lines.into_iter().flat_map(Shape::children) {
+        if child.tag() == "title"
+            && let Some((link, label)) = child.content().split_once(": ")
+            && link.contains('→')
+        {
+            labels.push(label);
+        }
+    }
+    labels
 }
 
 /// A panel with a row, lane or member at each end of a cut link shows the cut.
