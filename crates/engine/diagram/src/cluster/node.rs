@@ -214,6 +214,7 @@ fn relation_names(view: &NodeView) -> Vec<(Tone, Text)> {
 }
 
 impl NodeVisual {
+    /// Builds a node's display data, without the details that a lesson hides.
     pub(crate) fn new(
         id: NodeId,
         view: NodeView,
@@ -225,32 +226,43 @@ impl NodeVisual {
         let ClusterDiagram { layout, options, meta, .. } = diagram;
         let language = options.language;
         let status = process.status;
+        let node_count = layout.seating.len();
+
+        // These are read before `staged` removes the details on which they depend.
         let has_epochs = !diagram.hides(ClusterDetail::Terms)
             && view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some());
         let fields = crate::cluster::reveal::node_lines(id, &view, options);
         let fact = options.shows_facts.then(|| NodeFact::new(&view, options));
         let status_label = status_label(&view, options, language);
         let view = &staged(view, options);
-        let role = (!diagram.hides(ClusterDetail::Roles)).then_some(view.role.label);
-        let label = stopped_label(status).or(role).map_or("", |it| it.as_str(language)).to_owned();
-        let at = diagram.position(id).unwrap_or_default();
-        let cell_row = CellRowVisual::new(view, layout.seating.len(), options);
-        let headline = status_label.clone();
-        let (headline, secondary_text) = match state_summary(view, language) {
-            Some(state) if !has_log(view) => (state, Some(headline).filter(|it| !it.is_empty())),
-            state => (headline, state),
+
+        // A row with one cell per node already shows the progress toward a quorum, so the badge
+        // gives the count instead of a meter.
+        let cell_row = CellRowVisual::new(view, node_count, options);
+        let (meter, vote_count) = match &view.meter {
+            Some(meter) if cell_row.as_ref().is_some_and(|row| row.is_by_node) => {
+                (None, Some(meter_count(meter, language)))
+            }
+            Some(meter) => (Some(MeterVisual::new(meter, node_count, language)), None),
+            None => (None, None),
         };
-        let badge = secondary_text.into_iter().chain(badge(view, cell_row.as_ref(), language));
-        let badge = badge.chain(overrides(process, host).map(|it| it.as_str(language).to_owned()));
-        let badge = badge.collect::<Vec<_>>().join(" · ");
-        let separate_meter = view
-            .meter
-            .as_ref()
-            .filter(|_| cell_row.as_ref().is_none_or(|cell_row| !cell_row.is_by_node));
-        let meter = |meter| MeterVisual::new(meter, layout.seating.len(), language);
+        let joint_meters =
+            view.joint_meters.iter().map(|meter| MeterVisual::new(meter, node_count, language));
+
+        let (headline, secondary_text) = headline_and_secondary_text(view, &status_label, language);
+        let mut badge = Vec::new();
+        if !is_down(status) {
+            badge.extend(secondary_text);
+            badge.extend(view.badge.map(|text| text.render(language)));
+            badge.extend(vote_count);
+            badge.extend(overrides(process, host).map(|name| name.as_str(language).to_owned()));
+        }
+
+        let lease = if diagram.hides(ClusterDetail::Progress) { None } else { lease };
+        let timer = if diagram.hides(ClusterDetail::Timers) { None } else { next_timer(host) };
         let mut visual = Self {
             id,
-            at,
+            at: diagram.position(id).unwrap_or_default(),
             revision: 0,
             relations: relations(view),
             role: view.role,
@@ -264,22 +276,18 @@ impl NodeVisual {
             has_epochs,
             headline,
             fact,
-            label,
-            badge: if is_down(status) { String::new() } else { badge },
+            label: role_label(view, status, options).to_owned(),
+            badge: badge.join(" · "),
             epoch: view.epoch,
-            meter: separate_meter.map(meter),
-            joint_meters: view.joint_meters.iter().map(meter).collect(),
-            lease: lease
-                .filter(|_| !diagram.hides(ClusterDetail::Progress))
-                .map(|lease| (lease, *host.clock())),
+            meter,
+            joint_meters: joint_meters.collect(),
+            lease: lease.map(|lease| (lease, *host.clock())),
             ring: view.ring,
             cell_row,
             values: values(view, language),
             fields,
             group: view.group,
-            timer: next_timer(host)
-                .filter(|_| !diagram.hides(ClusterDetail::Timers))
-                .map(|timer| timer_visual(timer, meta, language)),
+            timer: timer.map(|timer| timer_visual(timer, meta, language)),
             timers_total: host.timers().count(),
             writes_pending: host.writes_pending(),
             faults: faults(process, host, language),
@@ -329,6 +337,8 @@ impl NodeVisual {
         }
     }
 
+    /// Describes the node for screen readers: its role, its data, its relations to other nodes,
+    /// and then anything that delays or disturbs it.
     fn accessible_name(
         &self,
         view: &NodeView,
@@ -337,36 +347,11 @@ impl NodeVisual {
         language: Language,
     ) -> String {
         let mut parts = vec![text!("Node {node}", node = self.id).render(language)];
-        if self.status == Status::Paused {
-            parts.push(view.role.label.as_str(language).to_owned());
-        }
-        parts.push(self.label.clone());
-        if self.status == Status::Halted
-            && let Some(reason) = host.halt_reason()
-        {
-            parts.push(reason.render(language));
-        }
-        let badge = view.badge.filter(|_| !self.is_down());
-        parts.extend(badge.map(|badge| badge.render(language)));
+        parts.extend(self.describe_role(view, host, language));
         parts.push(status_label);
-        parts.extend(state_summary(view, language));
-        if self.values.as_ref().is_some_and(Vec::is_empty) {
-            parts.push(tr!(language, "no data").to_owned());
-        }
-        parts.extend(self.values.iter().flatten().chain(&self.fields).cloned());
-        parts.extend(view.meters().iter().map(|meter| meter_text(meter, language)));
-        let is_by_node = self.cell_row.as_ref().is_some_and(|cell_row| cell_row.is_by_node);
-        let cell_row =
-            view.cell_rows.first().filter(|cell_row| !cell_row.cells.is_empty() && !is_by_node);
-        if let Some(cell_row) = cell_row {
-            let cells = || cell_row.cells.iter().filter(|cell| !cell.is_gap());
-            let committed_count = cells().filter(|cell| cell.committed).count();
-            parts.push(text!("entries {count}", count = cells().count()).render(language));
-            parts.push(text!("committed {count}", count = committed_count).render(language));
-        }
-        if let Some(row) = &self.cell_row {
-            parts.push(row.describe(self.has_epochs, language));
-        }
+        parts.extend(self.describe_data(view, language));
+
+        // Several arrows can have the same text, and the badge may already have given it.
         let arrows = view.relations.iter().filter(|relation| relation.has_arrow);
         for text in arrows.map(|arrow| arrow.text).chain(view.group.map(|group| group.label)) {
             let text = text.render(language);
@@ -374,16 +359,58 @@ impl NodeVisual {
                 parts.push(text);
             }
         }
-        if self.writes_pending > 0 {
-            parts.push(
-                text!("pending writes {count}", count = self.writes_pending).render(language),
-            );
+
+        if let count @ 1.. = self.writes_pending {
+            parts.push(text!("pending writes {count}").render(language));
         }
         if self.timer.is_some_and(|timer| timer.suspended_at.is_some()) {
             parts.push(tr!(language, "timers suspended").to_owned());
         }
         parts.extend(self.faults.iter().map(|fault| (*fault).to_owned()));
         join_phrases(language, &parts)
+    }
+
+    /// The role or status, and the protocol's badge unless the node is down.
+    fn describe_role(&self, view: &NodeView, host: &Host, language: Language) -> Vec<String> {
+        let mut parts = vec![self.label.clone()];
+        match self.status {
+            // The label only says "paused", but the node still has its role.
+            Status::Paused => parts.insert(0, view.role.label.as_str(language).to_owned()),
+            Status::Halted => parts.extend(host.halt_reason().map(|why| why.render(language))),
+            Status::Up | Status::Crashed => {}
+        }
+        if !self.is_down() {
+            parts.extend(view.badge.map(|badge| badge.render(language)));
+        }
+        parts
+    }
+
+    /// The state machine, the revealed fields, the meters and the cell row.
+    fn describe_data(&self, view: &NodeView, language: Language) -> Vec<String> {
+        let mut parts = Vec::from_iter(state_summary(view, language));
+        match &self.values {
+            Some(values) if values.is_empty() => parts.push(tr!(language, "no data").to_owned()),
+            Some(values) => parts.extend_from_slice(values),
+            None => {}
+        }
+        parts.extend_from_slice(&self.fields);
+        parts.extend(view.meters().iter().map(|meter| meter_text(meter, language)));
+
+        // Only the last entries are listed, so the totals come from the whole row.
+        let is_by_node = self.cell_row.as_ref().is_some_and(|row| row.is_by_node);
+        if let Some(whole_row) = view.cell_rows.first()
+            && !whole_row.cells.is_empty()
+            && !is_by_node
+        {
+            let entries = || whole_row.cells.iter().filter(|cell| !cell.is_gap());
+            let committed_count = entries().filter(|cell| cell.committed).count();
+            parts.push(text!("entries {count}", count = entries().count()).render(language));
+            parts.push(text!("committed {count}", count = committed_count).render(language));
+        }
+        if let Some(row) = &self.cell_row {
+            parts.push(row.describe(self.has_epochs, language));
+        }
+        parts
     }
 }
 
@@ -400,15 +427,28 @@ fn state_summary(view: &NodeView, language: Language) -> Option<String> {
     })
 }
 
-/// The text next to the role: any text that the protocol supplies, followed by a count such as
-/// "2 (needs 3)" if the cell row has one cell per node.
-fn badge(view: &NodeView, cell_row: Option<&CellRowVisual>, language: Language) -> Option<String> {
-    let protocol_badge = view.badge.map(|badge| badge.render(language));
-    let is_counted = cell_row.is_some_and(|cell_row| cell_row.is_by_node);
-    let meter = view.meter.as_ref().filter(|_| is_counted);
-    let count = meter.map(|meter| meter_count(meter, language));
-    let parts: Vec<String> = protocol_badge.into_iter().chain(count).collect();
-    (!parts.is_empty()).then(|| parts.join(" · "))
+/// The text inside the node, and the text that goes in the badge instead. The status label is the
+/// headline, unless the node has a state machine but no log.
+fn headline_and_secondary_text(
+    view: &NodeView,
+    status_label: &str,
+    language: Language,
+) -> (String, Option<String>) {
+    match state_summary(view, language) {
+        Some(state) if !has_log(view) => {
+            (state, (!status_label.is_empty()).then(|| status_label.to_owned()))
+        }
+        state => (status_label.to_owned(), state),
+    }
+}
+
+/// The node's role, or its status if it is not running.
+fn role_label(view: &NodeView, status: Status, options: &ClusterOptions) -> &'static str {
+    match stopped_label(status) {
+        Some(label) => label.as_str(options.language),
+        None if options.hides(ClusterDetail::Roles) => "",
+        None => view.role.label.as_str(options.language),
+    }
 }
 
 const fn is_down(status: Status) -> bool {
