@@ -38,14 +38,39 @@ const SEARCH_STEP: f64 = 2.0;
 /// A pill is nearer to its sender, so that those of a request and its reply are not side by side.
 const PILL_POSITION: f64 = 0.4;
 const CAPTION_OFFSET: f64 = 17.0;
+/// A caption stays this much further from a pill than the end of a line does.
+const CAPTION_MARGIN: f64 = 3.0;
+/// The radii of the areas that labels leave free around an arrowhead and around the sender's dot.
+const HEAD_CLEARANCE: f64 = END_CLEARANCE / 2.0 + 2.0;
+const SENDER_CLEARANCE: f64 = END_CLEARANCE - 2.0;
 const HEADING: Pen = Pen::LABEL;
 
 /// The messages of a matrix.
 #[derive(Default)]
 pub(super) struct Tracks {
-    /// The copies on each track, of which there is at least one.
-    tracks: Vec<Vec<Arrow>>,
+    tracks: Vec<Track>,
     pub(super) width: f64,
+}
+
+/// One message, or the copies of a broadcast.
+struct Track {
+    relevance: Relevance,
+    /// Never empty.
+    copies: Vec<Arrow>,
+}
+
+impl Track {
+    fn first(&self) -> &Transit {
+        &self.copies[0].transit
+    }
+
+    /// True for a copy of the same broadcast. Lost copies have a track of their own.
+    fn accepts(&self, relevance: Relevance, transit: &Transit) -> bool {
+        let broadcast = |copy: &Transit| {
+            (copy.from, copy.message.kind(), copy.sent_at, copy.fate == Fate::Lost)
+        };
+        self.relevance == relevance && broadcast(self.first()) == broadcast(transit)
+    }
 }
 
 /// The positions of a matrix's rows.
@@ -55,6 +80,13 @@ pub(super) struct Rows {
     pub(super) heading_y: f64,
     pub(super) nodes: Vec<(NodeId, f64)>,
     pub(super) dividers: Vec<f64>,
+}
+
+impl Rows {
+    /// The middle of a node's row.
+    fn y(&self, node: NodeId) -> f64 {
+        self.nodes.iter().find(|(other, _)| *other == node).map_or(0.0, |(_, y)| *y)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,55 +147,88 @@ fn channel(transit: &Transit) -> (NodeId, NodeId, usize) {
     (transit.from, transit.to, transit.message.kind())
 }
 
+/// The number of tracks in `width`. Highlighted messages get theirs even if they do not fit.
+fn track_count(canvas: &Canvas<'_>, matrix: &Matrix, width: f64) -> usize {
+    let marked = canvas.marked_message_kinds();
+    // Only a highlighted message is worth hiding entries of a long log.
+    if matrix.is_sequence && matrix.columns.len() > COMFORTABLE_COLUMNS {
+        return marked;
+    }
+    let fitting = ((width + TRACK_GAP) / TRACK_WIDTH) as usize;
+    let count = match listed_count(canvas) {
+        Some(listed) if canvas.width >= TRACKED_PANEL => listed.min(fitting.max(1)),
+        Some(listed) => listed.min(fitting),
+        None => fitting.min(UNLISTED_TRACKS_MAX),
+    };
+    count.max(marked)
+}
+
+/// Fills up to `count` tracks with the most relevant messages that have a label.
+fn fill_tracks(
+    canvas: &Canvas<'_>,
+    nodes: NodeSet,
+    count: usize,
+    label: &dyn Fn(&Transit) -> Option<Arrow>,
+) -> Vec<Track> {
+    let mut tracks: Vec<Track> = Vec::new();
+    for (relevance, transit) in candidates(canvas, nodes) {
+        let shared = tracks.iter().position(|track| track.accepts(relevance, transit));
+        let needs_track = shared.is_none();
+
+        // A link shows one message of each kind. A highlight refers to the latest message of its
+        // kind from a sender, so it gets no second track even for another receiver.
+        let is_once_per_sender = relevance == Relevance::Highlighted && needs_track;
+        let is_superseded = tracks.iter().flat_map(|track| &track.copies).any(|shown| {
+            let (from, to, kind) = channel(&shown.transit);
+            (from, kind) == (transit.from, transit.message.kind())
+                && (to == transit.to || is_once_per_sender)
+        });
+        if is_superseded || (needs_track && tracks.len() >= count) {
+            continue;
+        }
+
+        let Some(arrow) = label(transit) else { continue };
+        match shared {
+            Some(index) => tracks[index].copies.push(arrow),
+            None => tracks.push(Track { relevance, copies: vec![arrow] }),
+        }
+    }
+    tracks
+}
+
+/// The time before which messages belong to an earlier exchange. The current one begins with the
+/// first relevant message, but at most [`EXCHANGE_DURATION`] before the latest message.
+fn exchange_start(tracks: &[Track]) -> Tick {
+    let sent_at = |track: &Track| track.first().sent_at;
+    let relevant = tracks.iter().filter(|track| track.relevance != Relevance::Other);
+    let first_relevant = relevant.map(sent_at).min().unwrap_or(0);
+    let latest = tracks.iter().map(sent_at).max().unwrap_or(0);
+    first_relevant.max(latest.saturating_sub(EXCHANGE_DURATION))
+}
+
 impl Tracks {
     /// Chooses the messages for a matrix that has `spare` more width than its table needs.
     pub(super) fn new(canvas: &Canvas<'_>, matrix: &Matrix, nodes: NodeSet, spare: f64) -> Self {
         let share = if canvas.width < TRACKED_PANEL { NARROW_SHARE_MAX } else { SHARE_MAX };
-        let limit = share * canvas.width;
-        let fitting = ((spare.min(limit) + TRACK_GAP) / TRACK_WIDTH) as usize;
-        let count = match listed_count(canvas) {
-            // Only a highlighted message is worth hiding entries of a long log.
-            _ if matrix.is_sequence && matrix.columns.len() > COMFORTABLE_COLUMNS => 0,
-            Some(listed) => listed.min(fitting.max(usize::from(canvas.width >= TRACKED_PANEL))),
-            None => fitting.min(UNLISTED_TRACKS_MAX),
-        };
-        let marked = canvas.marked_message_kinds();
-        let count = count.max(marked);
-        let Some(label) = matrix.arrows.filter(|_| count > 0) else { return Self::default() };
-        let broadcast = |it: &Transit| (it.from, it.message.kind(), it.sent_at);
-        let mut tracks: Vec<(Relevance, Vec<Arrow>)> = Vec::new();
-        for (relevance, transit) in candidates(canvas, nodes) {
-            let shared = tracks.iter().position(|(other, copies)| {
-                let first = &copies[0].transit;
-                (*other, broadcast(first), first.fate == Fate::Lost)
-                    == (relevance, broadcast(transit), transit.fate == Fate::Lost)
-            });
-            // A highlight refers to the latest message of its kind from a sender.
-            let is_superseded = tracks.iter().flat_map(|it| &it.1).any(|it| {
-                let (from, to, kind) = channel(&it.transit);
-                (from, kind) == (transit.from, transit.message.kind())
-                    && (to == transit.to || relevance == Relevance::Highlighted && shared.is_none())
-            });
-            if !is_superseded
-                && (shared.is_some() || tracks.len() < count)
-                && let Some(arrow) = label(canvas.run, transit)
-            {
-                match shared {
-                    Some(index) => tracks[index].1.push(arrow),
-                    None => tracks.push((relevance, vec![arrow])),
-                }
-            }
+        let width_limit = share * canvas.width;
+        let count = track_count(canvas, matrix, spare.min(width_limit));
+        let Some(label) = matrix.arrows else { return Self::default() };
+        if count == 0 {
+            return Self::default();
         }
-        // A message that ended before the relevant ones began belongs to an earlier exchange.
-        let relevant = tracks.iter().filter(|it| it.0 != Relevance::Other);
-        let start = relevant.map(|it| it.1[0].transit.sent_at).min().unwrap_or(0);
-        let latest = tracks.iter().map(|it| it.1[0].transit.sent_at).max().unwrap_or(0);
-        let start = start.max(latest.saturating_sub(EXCHANGE_DURATION));
-        tracks.retain(|it| it.0 == Relevance::Highlighted || it.1[0].transit.ends_at >= start);
-        let mut tracks: Vec<_> = tracks.into_iter().map(|it| it.1).collect();
-        tracks.compact_sort_by_key(|it| (it[0].transit.sent_at, it[0].transit.from));
-        let [min, max] = [TRACK_WIDTH, TRACK_WIDTH_MAX].map(|it| it * count as f64);
-        Self { tracks, width: (min + SPARE_SHARE * (spare - min)).clamp(min, max).min(limit) }
+
+        let mut tracks = fill_tracks(canvas, nodes, count, &|transit| label(canvas.run, transit));
+        let start = exchange_start(&tracks);
+        tracks.retain(|track| {
+            track.relevance == Relevance::Highlighted || track.first().ends_at >= start
+        });
+        tracks.compact_sort_by_key(|track| (track.first().sent_at, track.first().from));
+
+        // The width includes the unused tracks, so that the table does not move with the traffic.
+        let min = TRACK_WIDTH * count as f64;
+        let max = TRACK_WIDTH_MAX * count as f64;
+        let width = (min + SPARE_SHARE * (spare - min)).clamp(min, max).min(width_limit);
+        Self { tracks, width }
     }
 
     /// Draws the lines that lead to the rows, and the dividers, which end at `right`.
@@ -175,7 +240,7 @@ impl Tracks {
         let healed_at = canvas.partition.as_ref().and_then(|it| it.cuts.healed_at);
         let since = canvas.partition.as_ref().map_or(0, |it| it.cuts.since);
         let after = |is_earlier: &dyn Fn(&Transit) -> bool| {
-            let earlier = self.tracks.iter().take_while(|it| is_earlier(&it[0].transit));
+            let earlier = self.tracks.iter().take_while(|it| is_earlier(it.first()));
             left + self.pitch() * earlier.count() as f64
         };
         let start = after(&|it| it.ends_at <= since && it.fate != Fate::Lost);
@@ -192,33 +257,38 @@ impl Tracks {
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, rows: &Rows) {
-        for (index, copies) in self.tracks.iter().enumerate() {
+        for (index, track) in self.tracks.iter().enumerate() {
             let left = rows.bounds.left + self.pitch() * index as f64;
             let space = Area { left, right: left + self.pitch() - TRACK_GAP, ..rows.bounds };
-            draw_track(canvas, copies, rows, space);
+            draw_track(canvas, &track.copies, rows, space);
         }
     }
 }
 
+/// Draws the lines of a message's copies, and then one heading, pill and caption for all of them.
 fn draw_track(canvas: &mut Canvas<'_>, copies: &[Arrow], rows: &Rows, space: Area) {
-    let x = space.center().x;
-    let point =
-        |node| Point::new(x, rows.nodes.iter().find(|it| it.0 == node).map_or(0.0, |it| it.1));
     // A broadcast is in flight until its last copy arrives.
-    let Some(last) = copies.iter().max_by_key(|it| it.transit.ends_at) else { return };
-    let from = point(last.transit.from);
-    let ends = copies.iter().map(|it| point(it.transit.to).y);
-    let (top, bottom) = (ends.clone().fold(from.y, f64::min), ends.fold(from.y, f64::max));
+    let Some(last) = copies.iter().max_by_key(|copy| copy.transit.ends_at) else { return };
+    let x = space.center().x;
+    let from = Point::new(x, rows.y(last.transit.from));
+
+    let mut extent = Area { top: from.y, bottom: from.y, ..space };
     for arrow in copies {
-        let mut route = canvas.route_between(arrow, from, point(arrow.transit.to));
+        let to = Point::new(x, rows.y(arrow.transit.to));
+        extent.top = extent.top.min(to.y);
+        extent.bottom = extent.bottom.max(to.y);
+
+        let mut route = canvas.route_between(arrow, from, to);
         canvas.stop_at_divider(&mut route, &rows.dividers);
         canvas.route(&route);
         let head = route.to.translated(route.to.direction(from), END_CLEARANCE / 2.0);
-        canvas.placement.block(disc(head, END_CLEARANCE / 2.0 + 2.0));
+        canvas.placement.block(disc(head, HEAD_CLEARANCE));
     }
     let class = format!("fig-fill {}", canvas.arrow_class(last));
     canvas.shapes.push(Shape::circle(&class, SENDER_RADIUS).at(from));
-    canvas.placement.block(disc(from, END_CLEARANCE - 2.0));
+    canvas.placement.block(disc(from, SENDER_CLEARANCE));
+
+    // No single fate describes a broadcast of which only some copies have arrived.
     let heading = Point::new(x, rows.heading_y);
     let count =
         copies.iter().filter(|copy| matches!(copy.transit.fate, Fate::Delivered(_))).count();
@@ -228,25 +298,28 @@ fn draw_track(canvas: &mut Canvas<'_>, copies: &[Arrow], rows: &Rows, space: Are
     } else {
         draw_heading(canvas, &last.transit, heading, space.width());
     }
-    let is_uniform = copies.iter().all(|it| it.label == last.label);
-    let pill = fit_pill(
-        canvas,
-        last,
-        is_uniform,
-        space,
-        from.y + PILL_POSITION * (top + bottom - 2.0 * from.y),
-    );
+
+    // The pill leans to the side on which the lines reach further from the sender.
+    let net_reach = extent.top + extent.bottom - 2.0 * from.y;
+    let has_common_fields = copies.iter().all(|copy| copy.label == last.label);
+    let pill = fit_pill(canvas, last, has_common_fields, space, from.y + PILL_POSITION * net_reach);
     canvas.draw_pill(last, &pill);
-    let receivers: NodeSet = copies.iter().map(|it| it.transit.to).collect();
+
+    let receivers: NodeSet = copies.iter().map(|copy| copy.transit.to).collect();
     let caption = format!("{} → {}", last.transit.from, names(receivers.iter()));
-    let places = [
-        (bottom + CAPTION_OFFSET).max(pill.bounds.bottom + END_CLEARANCE + 3.0),
-        (top - CAPTION_OFFSET).min(pill.bounds.top - END_CLEARANCE - 3.0),
-    ];
-    if canvas.measure(Pen::NOTE, &caption) <= space.width() {
-        let places = places.into_iter().filter(|y| (space.top..space.bottom).contains(y));
-        canvas.label(Pen::NOTE, &Vec::from_iter(places.map(|y| Point::new(x, y))), &caption);
+    draw_caption(canvas, &caption, extent, pill.bounds, space);
+}
+
+/// Draws a track's caption below its lines and its pill, or else above them, if it fits in `space`.
+fn draw_caption(canvas: &mut Canvas<'_>, caption: &str, lines: Area, pill: Area, space: Area) {
+    if canvas.measure(Pen::NOTE, caption) > space.width() {
+        return;
     }
+    let below = (lines.bottom + CAPTION_OFFSET).max(pill.bottom + END_CLEARANCE + CAPTION_MARGIN);
+    let above = (lines.top - CAPTION_OFFSET).min(pill.top - END_CLEARANCE - CAPTION_MARGIN);
+    let inside = [below, above].into_iter().filter(|y| (space.top..space.bottom).contains(y));
+    let places: Vec<_> = inside.map(|y| Point::new(space.center().x, y)).collect();
+    canvas.label(Pen::NOTE, &places, caption);
 }
 
 fn draw_heading(canvas: &mut Canvas<'_>, transit: &Transit, at: Point, width: f64) {
