@@ -229,6 +229,8 @@ fn analyze_bugs(
     rows.into_iter().map(|(_, row)| row).collect()
 }
 
+/// Looks for a bug with randomized testing, and minimizes the counterexample. If the search finds
+/// none, the bug's own script stands in. The model checker then looks for the shortest path.
 fn analyze_bug(
     protocol: &'static dyn AnyProtocol,
     bug_index: usize,
@@ -245,48 +247,53 @@ fn analyze_bug(
         intensity: FaultIntensity::default(),
         jobs: 1,
     };
+
     let stopwatch = Stopwatch::start();
     let mut result = search(&plan, false, &mut Progress::default());
     let search_seconds = stopwatch.elapsed().as_secs_f64();
     if let Some(counterexample) = &mut result.counterexample {
         shrink(&mut counterexample.shrinker, &mut Progress::default());
     }
+    let found = result.counterexample.as_ref();
+
     let script = minimized_script(bug_index, bug);
-    let shrinker = result
-        .counterexample
-        .as_ref()
-        .map(|counterexample| &counterexample.shrinker)
-        .or(script.as_ref());
-    let path = shrinker.and_then(|shrinker| {
-        shortest_counterexample(shrinker.trial(), max_states)
-            .or_else(|| livelock(shrinker.trial(), bug_script(bug_index, bug).as_ref()))
+    let (minimized, found_by) = match (found, &script) {
+        (Some(found), _) => (Some(&found.shrinker), Some("hunt")),
+        (None, Some(script)) => (Some(script), Some("script")),
+        (None, None) => (None, None),
+    };
+    let trial = minimized.map(Shrinker::trial);
+    let property = minimized.map(|minimized| {
+        quorate_simulator::property_id(protocol.properties(), minimized.violation().property)
     });
-    let cycle = path.as_ref().and_then(|path| path.cycle.as_ref());
+
+    let path = trial.and_then(|trial| {
+        shortest_counterexample(trial, max_states)
+            .or_else(|| livelock(trial, bug_script(bug_index, bug).as_ref()))
+    });
+    let path = path.as_ref();
+    let cycle = path.and_then(|path| path.cycle.as_ref());
+
     Some(BugRow {
         protocol: protocol.meta().id,
         bug: bug.id,
-        property: shrinker.map(|it| {
-            quorate_simulator::property_id(protocol.properties(), it.violation().property)
-        }),
-        found_by: shrinker.map(|_| if result.counterexample.is_some() { "hunt" } else { "script" }),
-        seeds: result.counterexample.as_ref().map(|_| result.seeds),
+        property,
+        found_by,
+        seeds: found.is_some().then_some(result.seeds),
         events: result.events,
         search_seconds,
-        drawn_actions: result
-            .counterexample
-            .as_ref()
-            .map(|counterexample| counterexample.original_action_count),
-        actions: shrinker.map(|shrinker| shrinker.trial().actions.len()),
+        drawn_actions: found.map(|found| found.original_action_count),
+        actions: trial.map(|trial| trial.actions.len()),
         script_actions: script.as_ref().map(|script| script.trial().actions.len()),
-        explorer_steps: path.as_ref().map(|path| path.steps),
-        explorer_property: path.as_ref().map(|path| path.property),
-        explorer_nodes: path.as_ref().map(|path| path.nodes),
-        explorer_from: path.as_ref().and_then(|path| path.from),
-        explorer_states: path.as_ref().map(|path| path.states).filter(|max_states| *max_states > 0),
+        explorer_steps: path.map(|path| path.steps),
+        explorer_property: path.map(|path| path.property),
+        explorer_nodes: path.map(|path| path.nodes),
+        explorer_from: path.and_then(|path| path.from),
+        explorer_states: path.map(|path| path.states).filter(|states| *states > 0),
         turn_events: cycle.map(|cycle| cycle.events),
         turns_followed: cycle.map(|cycle| cycle.iterations),
         turns_link: cycle.and_then(|cycle| cycle.link.clone()),
-        link: shrinker.and_then(|shrinker| trial_link(shrinker.trial())),
+        link: trial.and_then(trial_link),
     })
 }
 
