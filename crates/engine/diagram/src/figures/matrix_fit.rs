@@ -15,6 +15,12 @@ pub(super) const UNMERGED_MAX: usize = 10;
 /// A matrix asks for the width of at most this many columns.
 pub(super) const COMFORTABLE_COLUMNS: usize = 8;
 const ROWS_MAX: usize = 12;
+/// This many columns are shown even if they do not fit, in a table and in a sequence.
+const COLUMNS_MIN: usize = 3;
+const SEQUENCE_COLUMNS_MIN: usize = 2;
+/// Spare width widens a column up to this limit, in a table and in a sequence.
+const COLUMN_WIDTH_MAX: f64 = 300.0;
+const SEQUENCE_COLUMN_WIDTH_MAX: f64 = 170.0;
 const SYMBOL_COLUMN_WIDTH: f64 = 26.0;
 /// In a narrower column, a node's disc has no room for its letter.
 const LETTER_COLUMN_WIDTH: f64 = 22.0;
@@ -166,51 +172,84 @@ pub(super) fn columns(
     rows: &[&Row],
     width: f64,
 ) -> (Visible, Vec<f64>) {
-    let headers: Vec<_> = matrix.columns.iter().collect();
-    let mut groups = merge(canvas, &headers, &|one, other| {
-        rows.iter().all(|it| content(&it.tiles[one]) == content(&it.tiles[other]))
-    });
-    // Keep the evidence of a violation in view.
-    let conflict =
-        (0..headers.len()).find(|it| rows.iter().any(|row| row.tiles[*it].is_conflicting));
-    let conflict = conflict.filter(|_| !canvas.run.record.violators.is_empty());
-    let divided = matrix.divider.as_ref().filter(|_| canvas.is_marked("divider")).map(|it| &it.0);
-    let is_marked = |column: &Header| {
-        canvas.is_named(1, &column.id) || rows.iter().any(|row| is_cited(canvas, row, column))
-    };
-    let mut marked: Vec<_> = matrix.columns.iter().map(is_marked).collect();
-    // A gap between two marked entries of a log would make them look adjacent.
-    if matrix.is_sequence
-        && let Some(first) = marked.iter().position(|it| *it)
-        && let Some(last) = marked.iter().rposition(|it| *it)
-    {
-        marked[first..last].fill(true);
-    }
-    let is_kept = |index: usize| {
-        marked[index] || conflict == Some(index) || divided == Some(&headers[index].id)
-    };
-    if matrix.is_sequence {
-        let anchor = (0..headers.len()).rfind(|it| is_kept(*it)).unwrap_or(headers.len());
-        groups.compact_sort_by_key(|group| group[0].abs_diff(anchor));
-    }
-    prioritize(canvas, &headers, &mut groups, &is_kept);
-    let mut used = 0.0;
-    let fitting = groups.iter().take_while(|group| {
-        used += widths(canvas, matrix, rows, group[0], &header(canvas, &headers, group)).0;
-        used <= width
-    });
-    let keeps_all = headers.len() <= UNMERGED_MAX && headers.iter().all(|it| it.node.is_some());
-    let count = fitting.count().max(if matrix.is_sequence { 2 } else { 3 });
-    let mut visible =
-        limit(canvas, &headers, groups, if keeps_all { UNMERGED_MAX } else { count }, &is_kept);
-    group_by_side(canvas, &headers, &mut visible.lines);
+    let visible = visible_columns(canvas, matrix, rows, width);
     if matrix.has_fixed_widths {
         let count = visible.lines.len();
         return (visible, vec![width / count as f64; count]);
     }
+    let lines = visible.lines.iter();
     let needs: Vec<_> =
-        visible.lines.iter().map(|it| widths(canvas, matrix, rows, it.0, &it.1)).collect();
-    (visible, distribute(&needs, width, if matrix.is_sequence { 170.0 } else { 300.0 }))
+        lines.map(|(index, header)| widths(canvas, matrix, rows, *index, header)).collect();
+    let max = if matrix.is_sequence { SEQUENCE_COLUMN_WIDTH_MAX } else { COLUMN_WIDTH_MAX };
+    (visible, distribute(&needs, width, max))
+}
+
+/// Merges equal columns, ranks them, and shows as many as fit at their smallest widths.
+fn visible_columns(canvas: &Canvas<'_>, matrix: &Matrix, rows: &[&Row], width: f64) -> Visible {
+    let headers: Vec<_> = matrix.columns.iter().collect();
+    let mut groups = merge(canvas, &headers, &|one, other| {
+        rows.iter().all(|row| content(&row.tiles[one]) == content(&row.tiles[other]))
+    });
+
+    // A sequence prefers the neighbors of its last kept column, or else its end.
+    let kept = kept_columns(canvas, matrix, rows);
+    let is_kept = |index: usize| kept[index];
+    if matrix.is_sequence {
+        let anchor = kept.iter().rposition(|is_kept| *is_kept).unwrap_or(headers.len());
+        groups.compact_sort_by_key(|group| group[0].abs_diff(anchor));
+    }
+    prioritize(canvas, &headers, &mut groups, &is_kept);
+
+    let is_small_cluster =
+        headers.len() <= UNMERGED_MAX && headers.iter().all(|header| header.node.is_some());
+    let count = if is_small_cluster {
+        UNMERGED_MAX
+    } else {
+        let mut used = 0.0;
+        let fitting = groups.iter().take_while(|group| {
+            let (min, _) = widths(canvas, matrix, rows, group[0], &header(canvas, &headers, group));
+            used += min;
+            used <= width
+        });
+        fitting.count().max(if matrix.is_sequence { SEQUENCE_COLUMNS_MIN } else { COLUMNS_MIN })
+    };
+
+    let mut visible = limit(canvas, &headers, groups, count, &is_kept);
+    group_by_side(canvas, &headers, &mut visible.lines);
+    visible
+}
+
+/// For each column, true if it is shown even if it does not fit: a highlight refers to the column
+/// or to its divider, or the column is the evidence of a violation.
+fn kept_columns(canvas: &Canvas<'_>, matrix: &Matrix, rows: &[&Row]) -> Vec<bool> {
+    let is_marked = |column: &Header| {
+        canvas.is_named(1, &column.id) || rows.iter().any(|row| is_cited(canvas, row, column))
+    };
+    let mut kept: Vec<_> = matrix.columns.iter().map(is_marked).collect();
+
+    // A gap between two marked entries of a log would make them look adjacent.
+    if matrix.is_sequence
+        && let Some(first) = kept.iter().position(|is_marked| *is_marked)
+        && let Some(last) = kept.iter().rposition(|is_marked| *is_marked)
+    {
+        kept[first..last].fill(true);
+    }
+
+    if let Some((divided, _)) = &matrix.divider
+        && canvas.is_marked("divider")
+    {
+        for (is_kept, column) in kept.iter_mut().zip(&matrix.columns) {
+            *is_kept |= column.id == *divided;
+        }
+    }
+
+    let has_conflict = |index: &usize| rows.iter().any(|row| row.tiles[*index].is_conflicting);
+    if !canvas.run.record.violators.is_empty()
+        && let Some(first_conflict) = (0..kept.len()).find(has_conflict)
+    {
+        kept[first_conflict] = true;
+    }
+    kept
 }
 
 /// Makes the columns as equal as their smallest and full widths allow.
