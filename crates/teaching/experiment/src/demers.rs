@@ -122,8 +122,9 @@ pub(crate) static DEMERS: Experiment = Experiment {
     plan: |settings| Box::new(Demers::new(settings)),
 };
 
-/// The published results for one value of k.
-struct PublishedRow {
+/// The published or measured results for one value of k.
+#[derive(Clone, Copy)]
+struct TableRow {
     k: u64,
     residue: f64,
     traffic: f64,
@@ -132,28 +133,28 @@ struct PublishedRow {
 }
 
 /// Table 1: push with feedback and a counter, on 1,000 sites.
-const TABLE_1: [PublishedRow; 5] = [
-    PublishedRow { k: 1, residue: 0.18, traffic: 1.7, t_ave: 11.0, t_last: 16.8 },
-    PublishedRow { k: 2, residue: 0.037, traffic: 3.3, t_ave: 12.1, t_last: 16.9 },
-    PublishedRow { k: 3, residue: 0.011, traffic: 4.5, t_ave: 12.5, t_last: 17.4 },
-    PublishedRow { k: 4, residue: 0.0036, traffic: 5.6, t_ave: 12.7, t_last: 17.5 },
-    PublishedRow { k: 5, residue: 0.0012, traffic: 6.7, t_ave: 12.8, t_last: 17.7 },
+const TABLE_1: [TableRow; 5] = [
+    TableRow { k: 1, residue: 0.18, traffic: 1.7, t_ave: 11.0, t_last: 16.8 },
+    TableRow { k: 2, residue: 0.037, traffic: 3.3, t_ave: 12.1, t_last: 16.9 },
+    TableRow { k: 3, residue: 0.011, traffic: 4.5, t_ave: 12.5, t_last: 17.4 },
+    TableRow { k: 4, residue: 0.0036, traffic: 5.6, t_ave: 12.7, t_last: 17.5 },
+    TableRow { k: 5, residue: 0.0012, traffic: 6.7, t_ave: 12.8, t_last: 17.7 },
 ];
 
 /// Table 2: blind push with a coin flip, on 1,000 sites.
-const TABLE_2: [PublishedRow; 5] = [
-    PublishedRow { k: 1, residue: 0.96, traffic: 0.04, t_ave: 19.0, t_last: 38.0 },
-    PublishedRow { k: 2, residue: 0.20, traffic: 1.6, t_ave: 17.0, t_last: 33.0 },
-    PublishedRow { k: 3, residue: 0.060, traffic: 2.8, t_ave: 15.0, t_last: 32.0 },
-    PublishedRow { k: 4, residue: 0.021, traffic: 3.9, t_ave: 14.1, t_last: 32.0 },
-    PublishedRow { k: 5, residue: 0.008, traffic: 4.9, t_ave: 13.8, t_last: 32.0 },
+const TABLE_2: [TableRow; 5] = [
+    TableRow { k: 1, residue: 0.96, traffic: 0.04, t_ave: 19.0, t_last: 38.0 },
+    TableRow { k: 2, residue: 0.20, traffic: 1.6, t_ave: 17.0, t_last: 33.0 },
+    TableRow { k: 3, residue: 0.060, traffic: 2.8, t_ave: 15.0, t_last: 32.0 },
+    TableRow { k: 4, residue: 0.021, traffic: 3.9, t_ave: 14.1, t_last: 32.0 },
+    TableRow { k: 5, residue: 0.008, traffic: 4.9, t_ave: 13.8, t_last: 32.0 },
 ];
 
 /// Table 3: pull with feedback and a counter, on 1,000 sites.
-const TABLE_3: [PublishedRow; 3] = [
-    PublishedRow { k: 1, residue: 3.1e-2, traffic: 2.70, t_ave: 9.97, t_last: 17.63 },
-    PublishedRow { k: 2, residue: 5.8e-4, traffic: 4.49, t_ave: 10.07, t_last: 15.39 },
-    PublishedRow { k: 3, residue: 4.0e-6, traffic: 6.09, t_ave: 10.08, t_last: 14.00 },
+const TABLE_3: [TableRow; 3] = [
+    TableRow { k: 1, residue: 3.1e-2, traffic: 2.70, t_ave: 9.97, t_last: 17.63 },
+    TableRow { k: 2, residue: 5.8e-4, traffic: 4.49, t_ave: 10.07, t_last: 15.39 },
+    TableRow { k: 3, residue: 4.0e-6, traffic: 6.09, t_ave: 10.08, t_last: 14.00 },
 ];
 
 /// Indices of the metrics in a sample.
@@ -224,8 +225,8 @@ impl Demers {
     }
 
     /// Returns the published results for `k`, if the settings match those in the paper.
-    fn published(&self, k: u64) -> Option<&'static PublishedRow> {
-        let table: &[PublishedRow] = match self.variant {
+    fn published(&self, k: u64) -> Option<&'static TableRow> {
+        let table: &[TableRow] = match self.variant {
             "push-feedback-counter" => &TABLE_1,
             "push-blind-coin" => &TABLE_2,
             "pull-feedback-counter" => &TABLE_3,
@@ -270,68 +271,82 @@ impl Plan for Demers {
     }
 
     fn charts(&self, samples: &[Vec<Option<Sample>>]) -> Vec<Chart> {
-        let cases = || samples.iter().enumerate().filter(|(_, samples)| !samples.is_empty());
-        let measured = |x: &dyn Fn(u64, &[Option<Sample>]) -> f64, y: usize| {
-            cases()
-                .map(|(case, samples)| {
-                    (x(self.k_for_case(case), samples), mean_of(samples, y).value)
-                })
-                .collect()
-        };
-        let paper = |x: fn(&PublishedRow) -> f64, y: fn(&PublishedRow) -> f64| {
-            let published_rows = (self.k.0..=self.k.1).filter_map(|k| self.published(k));
-            published_rows.map(|row| (x(row), y(row))).collect()
-        };
-        let traffic = |_: u64, samples: &[Option<Sample>]| mean_of(samples, TRAFFIC).value;
-        let steps: u32 = 60;
-        let max = cases().map(|(_, samples)| mean_of(samples, TRAFFIC).value).fold(1.0, f64::max);
-        let limit = (0..=steps).map(|step| max * f64::from(step) / f64::from(steps));
-        let pair = |name: Text, group, stroke, measured, published| {
-            let series = |origin, stroke, points| Series { name, origin, stroke, group, points };
-            [
-                series(Origin::Measured, stroke, measured),
-                series(Origin::Published, Stroke::Dots, published),
-            ]
-        };
-        let formula = Series {
-            name: text!("exp(-traffic)"),
-            origin: Origin::Formula,
-            stroke: Stroke::Straight,
-            group: 1,
-            points: limit.map(|traffic| (traffic, libm::exp(-traffic))).collect(),
-        };
-        let residues = pair(
-            text!("k = {min} to {max}", min = self.k.0, max = self.k.1),
-            0,
-            Stroke::Dots,
-            measured(&traffic, RESIDUE),
-            paper(|row| row.traffic, |row| row.residue),
-        );
-        let residue = Chart {
-            title: text!("Residue vs. traffic"),
-            x_axis: axis(phrase!("Traffic (updates sent per site)"), "", Scale::Linear),
-            y_axis: axis(RESIDUE_LABEL, "", Scale::Logarithmic),
-            series: [formula].into_iter().chain(residues).collect(),
-        };
-        let by_k = |k: u64, _: &[Option<Sample>]| k as f64;
-        let delay = |name, group, metric, published| {
-            let published = paper(|row| row.k as f64, published);
-            pair(name, group, Stroke::Straight, measured(&by_k, metric), published)
-        };
-        let last = delay(text!("Last site"), 0, T_LAST, |row| row.t_last);
-        let average = delay(text!("Average site"), 1, T_AVE, |row| row.t_ave);
-        let arrival = Chart {
-            title: text!("Propagation delay vs. k"),
-            x_axis: axis(phrase!("Stopping parameter k"), "", Scale::Linear),
-            y_axis: axis(phrase!("Cycles"), "", Scale::Linear),
-            series: [last, average].concat(),
-        };
-        vec![residue, arrival]
+        // A case has no samples until its first run ends.
+        let cases = samples.iter().enumerate().filter(|(_, samples)| !samples.is_empty());
+        let measured: Vec<_> =
+            cases.map(|(case, samples)| measured_row(self.k_for_case(case), samples)).collect();
+        let published = (self.k.0..=self.k.1).filter_map(|k| self.published(k));
+        let published: Vec<_> = published.copied().collect();
+
+        let k_range = text!("k = {min} to {max}", min = self.k.0, max = self.k.1);
+        vec![residue_chart(k_range, &measured, &published), delay_chart(&measured, &published)]
     }
 }
 
 const fn axis(label: &'static Phrase<0>, unit: &'static str, scale: Scale) -> Axis {
     Axis { label, unit, scale, bounds: None }
+}
+
+/// The means of the samples for one value of `k`, in the form of the paper's tables.
+fn measured_row(k: u64, samples: &[Option<Sample>]) -> TableRow {
+    let mean = |metric| mean_of(samples, metric).value;
+    TableRow {
+        k,
+        residue: mean(RESIDUE),
+        traffic: mean(TRAFFIC),
+        t_ave: mean(T_AVE),
+        t_last: mean(T_LAST),
+    }
+}
+
+/// Plots the residue against the traffic, with the curve that the formula predicts.
+fn residue_chart(name: Text, measured: &[TableRow], published: &[TableRow]) -> Chart {
+    const CURVE_STEPS: u32 = 60;
+    let traffic_max = measured.iter().map(|row| row.traffic).fold(1.0, f64::max);
+    let curve = (0..=CURVE_STEPS).map(|step| {
+        let traffic = traffic_max * f64::from(step) / f64::from(CURVE_STEPS);
+        (traffic, libm::exp(-traffic))
+    });
+    let formula = Series {
+        name: text!("exp(-traffic)"),
+        origin: Origin::Formula,
+        stroke: Stroke::Straight,
+        group: 1,
+        points: curve.collect(),
+    };
+
+    let dots = |origin, rows: &[TableRow]| {
+        let points = rows.iter().map(|row| (row.traffic, row.residue)).collect();
+        Series { name, origin, stroke: Stroke::Dots, group: 0, points }
+    };
+    Chart {
+        title: text!("Residue vs. traffic"),
+        x_axis: axis(phrase!("Traffic (updates sent per site)"), "", Scale::Linear),
+        y_axis: axis(RESIDUE_LABEL, "", Scale::Logarithmic),
+        series: vec![formula, dots(Origin::Measured, measured), dots(Origin::Published, published)],
+    }
+}
+
+/// Plots each delay against k, as a line for the measurements and as dots for the paper's values.
+fn delay_chart(measured: &[TableRow], published: &[TableRow]) -> Chart {
+    let compare = |name: Text, group, delay: fn(&TableRow) -> f64| {
+        let series = |origin, stroke, rows: &[TableRow]| {
+            let points = rows.iter().map(|row| (row.k as f64, delay(row))).collect();
+            Series { name, origin, stroke, group, points }
+        };
+        [
+            series(Origin::Measured, Stroke::Straight, measured),
+            series(Origin::Published, Stroke::Dots, published),
+        ]
+    };
+    let last = compare(text!("Last site"), 0, |row| row.t_last);
+    let average = compare(text!("Average site"), 1, |row| row.t_ave);
+    Chart {
+        title: text!("Propagation delay vs. k"),
+        x_axis: axis(phrase!("Stopping parameter k"), "", Scale::Linear),
+        y_axis: axis(phrase!("Cycles"), "", Scale::Linear),
+        series: [last, average].concat(),
+    }
 }
 
 fn mean_of(samples: &[Option<Sample>], metric: usize) -> Mean {
