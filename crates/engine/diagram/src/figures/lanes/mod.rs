@@ -35,6 +35,10 @@ const REPEATS_MAX: usize = 10;
 const PILL_WIDTH_MAX: f64 = 300.0;
 /// The distances between the positions that are tried for the name of a kind of message.
 const NAME_STEP: Size = Size::new(24.0, 16.0);
+/// The middles of the rows of names above a figure without pills, in steps.
+const NAME_ROWS: [f64; 4] = [0.5, 1.5, 2.5, 3.5];
+/// The distance from the top of a figure with pills to its upper row of names.
+const NAME_INSET: f64 = 2.0;
 const ROLE_LINES_MAX: usize = 3;
 /// The distance between a node's edge and the middle of its intervals.
 const INTERVAL_OFFSET: f64 = 22.0;
@@ -48,63 +52,99 @@ const TICK_LENGTH: f64 = 4.0;
 pub(super) fn draw<'a>(canvas: &mut Canvas<'a>, history: &'a Lanes) {
     let window = Window::new(canvas, history);
     let mut layout = Layout::new(canvas, &window);
-    let has_pills = window.is_annotated
-        || window.has_details()
-        || canvas.width > WIDE_PANEL && layout.chart.pitch >= PILL_PITCH
-        || window.arrows.len() <= FEW_ARROWS && layout.chart.pitch >= SPARSE_PITCH;
+    let has_pills = layout.has_pills(canvas);
     if !has_pills {
-        // Pills would hide the arrows of a small figure, so the names go above it.
-        let rows = [0.5, 1.5, 2.5, 3.5].map(|it| canvas.y + it * NAME_STEP.height);
+        // The names of the messages go above the figure, which then has less height.
+        let rows = NAME_ROWS.map(|row| canvas.y + row * NAME_STEP.height);
         canvas.y = layout.name_messages(canvas, Vec::new(), &rows);
         layout = Layout::new(canvas, &window);
     }
     let chart = &layout.chart;
     let Area { top, bottom, .. } = chart.bounds;
     let space = Area { bottom, ..chart.bounds.expanded(OVERHANG) };
-    let routes = window.arrows.iter().filter_map(|NumberedArrow { id, arrow, .. }| {
-        let mut route = Route { alias: Some(id), ..layout.route(canvas, arrow)? };
-        if !has_pills && !canvas.is_arrow_marked(arrow) {
-            route.stops.clear();
-        }
-        Some(route)
-    });
-    let mut routes: Vec<_> = routes.collect();
+    let mut routes = layout.routes(canvas, has_pills);
     let cut = history.cut.as_ref();
-    let cut = cut.map(|it| CutLine::new(it, chart, &window.lanes, &layout.dots, &routes));
+    let cut = cut.map(|cut| CutLine::new(cut, chart, &window.lanes, &layout.dots, &routes));
+
+    // Draw the background.
     if let Some(cut) = &cut {
         cut.draw(canvas);
     }
-    window.lanes.iter().enumerate().for_each(|(index, it)| layout.draw_lane(canvas, index, it));
+    for (index, lane) in window.lanes.iter().enumerate() {
+        layout.draw_lane(canvas, index, lane);
+    }
     let now = layout.draw_axis(canvas);
     let dividers = layout.draw_dividers(canvas);
-    routes.iter_mut().for_each(|it| canvas.stop_at_divider(it, &dividers));
-    layout.spans.iter().for_each(|it| it.draw(canvas));
-    let layer = canvas.shapes.len();
-    routes.iter().for_each(|it| canvas.route(it));
+    for span in &layout.spans {
+        span.draw(canvas);
+    }
+    let above_background = canvas.shapes.len();
+
+    // Draw the messages and events.
+    for route in &mut routes {
+        canvas.stop_at_divider(route, &dividers);
+        canvas.route(route);
+    }
     layout.draw_intervals(canvas, space);
-    layout.dots.iter().for_each(|it| it.draw(canvas));
+    for dot in &layout.dots {
+        dot.draw(canvas);
+    }
     if let Some(x) = now {
         canvas.avoid_when_still(&[Point::new(x, top), Point::new(x, bottom)]);
     }
 
+    // Place the labels. Earlier ones get the better places.
     layout.label_spans_and_events(canvas, space);
-    let max = Size::new(PILL_WIDTH_MAX, chart.pitch.max(PILL_HEIGHT));
-    let repeats = window.is_annotated && routes.len() <= REPEATS_MAX;
-    let labeled = canvas.label_routes(&routes, max, repeats);
-    routes.iter().for_each(|it| canvas.select_at_tip(it));
-    if has_pills {
-        let rows = [top + 2.0, bottom - NAME_STEP.height / 2.0];
-        layout.name_messages(canvas, labeled.iter().map(|it| it.name).collect(), &rows);
-    }
+    layout.label_messages(canvas, &routes, has_pills);
     if let Some(cut) = &cut {
         cut.label(canvas, space);
     }
+
+    // The line of the current time comes last, because it has a gap at every label.
     let segments = now.iter().flat_map(|x| canvas.placement.free_segments(*x, top, bottom));
-    let path: String = segments.map(|it| polyline(&it)).collect();
-    canvas.shapes.insert(layer, Shape::path("fig-now", &path));
+    let path: String = segments.map(|segment| polyline(&segment)).collect();
+    canvas.shapes.insert(above_background, Shape::path("fig-now", &path));
 }
 
-impl Layout<'_> {
+impl<'a> Layout<'a> {
+    /// True if messages are labeled on their lines. Pills would hide the arrows of a small figure.
+    fn has_pills(&self, canvas: &Canvas<'_>) -> bool {
+        let Self { window, chart, .. } = self;
+        let is_roomy = canvas.width > WIDE_PANEL && chart.pitch >= PILL_PITCH;
+        let is_sparse = window.arrows.len() <= FEW_ARROWS && chart.pitch >= SPARSE_PITCH;
+        window.is_annotated || window.has_details() || is_roomy || is_sparse
+    }
+
+    /// The lines of the messages. Without pills, only highlighted ones have places for a label.
+    fn routes(&self, canvas: &Canvas<'_>, has_pills: bool) -> Vec<Route<'a>> {
+        let mut routes = Vec::new();
+        for NumberedArrow { id, arrow, .. } in &self.window.arrows {
+            let Some(mut route) = self.route(canvas, arrow) else { continue };
+            route.alias = Some(id);
+            if !has_pills && !canvas.is_arrow_marked(arrow) {
+                route.stops.clear();
+            }
+            routes.push(route);
+        }
+        routes
+    }
+
+    fn label_messages(&self, canvas: &mut Canvas<'_>, routes: &[Route<'_>], has_pills: bool) {
+        let max = Size::new(PILL_WIDTH_MAX, self.chart.pitch.max(PILL_HEIGHT));
+        let repeats = self.window.is_annotated && routes.len() <= REPEATS_MAX;
+        let labeled = canvas.label_routes(routes, max, repeats);
+        for route in routes {
+            canvas.select_at_tip(route);
+        }
+
+        // A kind of message for which no pill had room is named at the top or bottom edge.
+        if has_pills {
+            let Area { top, bottom, .. } = self.chart.bounds;
+            let rows = [top + NAME_INSET, bottom - NAME_STEP.height / 2.0];
+            self.name_messages(canvas, labeled.iter().map(|arrow| arrow.name).collect(), &rows);
+        }
+    }
+
     fn draw_lane(&self, canvas: &mut Canvas<'_>, index: usize, Lane { node, role, .. }: &Lane) {
         let Self { chart, radius, .. } = self;
         let (left, y) = (chart.bounds.left, chart.center(index));
