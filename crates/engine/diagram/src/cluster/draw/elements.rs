@@ -8,6 +8,12 @@ use crate::graphics::marks::{Element, Outline, enclosing};
 use crate::graphics::shape::Shape;
 use crate::graphics::text::join_phrases;
 
+/// How far an element's area lies inside a node, and inside a client or a row of a caption.
+const NODE_INSET: f64 = 2.0;
+const BOX_INSET: f64 = 1.0;
+/// The space on each side of a caption's text.
+const TEXT_PADDING: f64 = 3.0;
+
 /// Returns every element except the messages, which move.
 pub(super) fn fixed_elements(
     diagram: &ClusterDiagram,
@@ -20,47 +26,61 @@ pub(super) fn fixed_elements(
         let id = highlights.element_id(&name);
         elements.push(Element { id, area, outline, description: description.to_owned() });
     };
-    let sides: Vec<_> = diagram.partition.regions.iter().map(|it| it.caption(language)).collect();
-    let sides = join_phrases(language, &sides);
+
     for node in &diagram.nodes {
-        let area = diagram.layout.node_body(node.at).expanded(-2.0);
+        let area = diagram.layout.node_body(node.at).expanded(-NODE_INSET);
         add(node.id.to_string(), area, Outline::Round, &node.name);
         if let Some(timer) = node.timer {
             add(format!("{}/timer", node.id), area, Outline::Round, timer.label);
         }
     }
     for client in &diagram.clients {
-        let area = Area::around(client.at, diagram.layout.client_size()).expanded(-1.0);
+        let area = Area::around(client.at, diagram.layout.client_size()).expanded(-BOX_INSET);
         add(client.id.to_string(), area, Outline::Box, &client.name);
     }
-    let ids = diagram.nodes.iter().map(|it| it.id).chain(diagram.clients.iter().map(|it| it.id));
-    for (id, caption) in ids.zip(captions) {
-        for name in ["caption", "cells", "field"] {
-            let rows = || caption.rows.iter().filter(|(row, _)| row.0.element() == name);
-            if let Some(area) = rows().map(|row| row.1).reduce(enclosing) {
-                let padded = Area { left: area.left - 3.0, right: area.right + 3.0, ..area };
-                let texts: Vec<_> = rows().flat_map(|(row, _)| texts(&row.1.shape)).collect();
-                add(
-                    format!("{id}/{name}"),
-                    if name == "caption" { padded } else { area.expanded(-1.0) },
-                    Outline::Box,
-                    &join_phrases(language, &texts),
-                );
+
+    // The captions are in the order of the nodes, followed by the clients.
+    let nodes = diagram.nodes.iter().map(|node| node.id);
+    let clients = diagram.clients.iter().map(|client| client.id);
+    for (id, caption) in nodes.chain(clients).zip(captions) {
+        for part in ["caption", "cells", "field"] {
+            if let Some((area, texts)) = caption_part(caption, part) {
+                add(format!("{id}/{part}"), area, Outline::Box, &join_phrases(language, &texts));
             }
         }
     }
+
     for link in &diagram.links {
+        let area = span(link.start, link.end);
+        let line = Outline::Line(link.start, link.end);
+        add(format!("{}-{}", link.from, link.to), area, line, &link.name);
+
         // A lesson can name a link from either end.
         let reverse = format!("{}-{}", link.to, link.from);
-        let reverse = Some(reverse).filter(|name| highlights.is_marked(name));
-        for name in [format!("{}-{}", link.from, link.to)].into_iter().chain(reverse) {
-            add(name, span(link.start, link.end), Outline::Line(link.start, link.end), &link.name);
+        if highlights.is_marked(&reverse) {
+            add(reverse, area, line, &link.name);
         }
     }
-    for &[from, to] in &diagram.partition.boundaries {
-        add("partition".to_owned(), span(from, to), Outline::Line(from, to), &sides);
+
+    let partition = &diagram.partition;
+    let sides: Vec<_> = partition.regions.iter().map(|side| side.caption(language)).collect();
+    let description = join_phrases(language, &sides);
+    for &[from, to] in &partition.boundaries {
+        add("partition".to_owned(), span(from, to), Outline::Line(from, to), &description);
     }
     elements
+}
+
+/// The area and the texts of the rows that form one part of a caption, if it has any.
+fn caption_part(caption: &Caption, part: &str) -> Option<(Area, Vec<String>)> {
+    let rows = || caption.rows.iter().filter(|((detail, _), _)| detail.element() == part);
+    let bounds = rows().map(|(_, area)| *area).reduce(enclosing)?;
+    let area = if part == "caption" {
+        Area { left: bounds.left - TEXT_PADDING, right: bounds.right + TEXT_PADDING, ..bounds }
+    } else {
+        bounds.expanded(-BOX_INSET)
+    };
+    Some((area, rows().flat_map(|((_, label), _)| texts(&label.shape)).collect()))
 }
 
 fn span(from: Point, to: Point) -> Area {
