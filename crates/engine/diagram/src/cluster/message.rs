@@ -153,6 +153,10 @@ const UNSENT: u32 = 0;
 
 /// The position of the oldest waiting message on a link, as a fraction of its path.
 const QUEUE_FRONT: f64 = 0.35;
+/// The fractions of its path at which a message stops if the network loses it, and if its link is
+/// cut.
+const LOSS_STOP: f64 = 0.6;
+const CUT_STOP: f64 = 0.5;
 /// The distance between waiting messages on the same link.
 const QUEUE_SPACING: f64 = 20.0;
 /// The maximum number of messages drawn in the queue that a partition holds on one link.
@@ -209,6 +213,28 @@ fn unsent_packets(world: &World) -> Vec<(MessageId, Packet)> {
 
 /// A message to draw. The in-flight record is `None` if the message has not been sent yet.
 type MessageSource<'a> = (MessageId, &'a Packet, Option<&'a InFlightMessage>);
+
+/// The parts of a [`MessageVisual`] that are expensive to build, and are therefore reused.
+struct Appearance {
+    tone: Tone,
+    kind: &'static str,
+    label: String,
+    name: String,
+    marker: Marker,
+}
+
+impl Appearance {
+    /// Takes the texts out of a visual that is about to be replaced.
+    fn take(old: &mut MessageVisual) -> Self {
+        Self {
+            tone: old.tone,
+            kind: old.kind,
+            label: std::mem::take(&mut old.label),
+            name: std::mem::take(&mut old.name),
+            marker: old.marker.clone(),
+        }
+    }
+}
 
 /// Builds the display data for all messages.
 pub(crate) struct MessageBuilder<'a> {
@@ -335,6 +361,7 @@ impl MessageBuilder<'_> {
         is_between_nodes && self.world.setup().network.transport == Transport::Tcp
     }
 
+    /// Builds the display data of a message. `cached` is its previous visual, if it had one.
     fn visual(
         &self,
         (id, packet, in_flight): MessageSource<'_>,
@@ -343,47 +370,44 @@ impl MessageBuilder<'_> {
     ) -> Option<MessageVisual> {
         let [origin, start, end] = self.path(id)?;
         let payload_hash = packet.digest();
-        let is_waiting = in_flight.is_some_and(|it| it.is_waiting() || it.is_held);
+        let is_waiting = in_flight.is_some_and(|message| message.is_waiting() || message.is_held);
 
-        let cached = cached.filter(|it| {
-            (it.payload_hash, it.delivery, it.is_waiting()) == (payload_hash, delivery, is_waiting)
-        });
-        let cached = cached.filter(|cached| self.is_merged() || !cached.name.is_empty());
-        let marker = cached.as_ref().map(|it| it.marker.clone());
-        let (tone, kind, label, name) = match cached {
-            Some(cached) => {
-                let texts = (&mut cached.label, &mut cached.name);
-                (cached.tone, cached.kind, std::mem::take(texts.0), std::mem::take(texts.1))
-            }
-            None if self.is_merged() => {
-                let tone = tone_of(packet, self.diagram.meta);
-                (tone, "", String::new(), String::new())
-            }
-            None => self.texts(id, packet, delivery, is_waiting),
+        // A visual that was built while the messages were merged has no texts to reuse.
+        let is_reusable = |old: &MessageVisual| {
+            (old.payload_hash, old.delivery, old.is_waiting())
+                == (payload_hash, delivery, is_waiting)
+                && (self.is_merged() || !old.name.is_empty())
         };
-        let ClusterDiagram { meta, options, .. } = self.diagram;
-        let marker = marker.or_else(|| {
-            (!self.is_merged()).then(|| Marker::new(packet, &label, meta, options.language))
-        });
-        let is_blocked_by_partition = self.diagram.partition.separates(id.from, id.to);
+        let Appearance { tone, kind, label, name, marker } = match cached {
+            Some(old) if is_reusable(old) => Appearance::take(old),
+            _ => self.appearance(id, packet, delivery, is_waiting),
+        };
+
+        let partition = &self.diagram.partition;
+        let crosses_partition = partition.separates(id.from, id.to);
         let stop_fraction = match delivery {
-            _ if is_blocked_by_partition => {
-                self.diagram.partition.distance_inside(start, end)
-                    / start.distance(end).max(MARKER_RADIUS)
+            _ if crosses_partition => {
+                partition.distance_inside(start, end) / start.distance(end).max(MARKER_RADIUS)
             }
-            Delivery::LostByNetwork => 0.6,
-            Delivery::CutWhenSent | Delivery::Held => 0.5,
+            Delivery::LostByNetwork => LOSS_STOP,
+            Delivery::CutWhenSent | Delivery::Held => CUT_STOP,
             Delivery::Arrives | Delivery::CutOnArrival | Delivery::ReceiverDown => 1.0,
         };
         let queue_front = if delivery == Delivery::Held { stop_fraction } else { QUEUE_FRONT };
+
+        // A message that is not in flight has no scheduled arrival.
+        let (sent, arrives, cause) = match in_flight {
+            Some(message) => (message.departed_at, message.arrives_at, message.cause),
+            None => (self.diagram.now, Tick::MAX, self.diagram.events),
+        };
         Some(MessageVisual {
-            marker: marker.unwrap_or_default(),
+            marker,
             carried_name: None,
             is_plain: false,
             contender: self.diagram.contender_of_message(id, packet),
             id,
-            sent: in_flight.map_or(self.diagram.now, |it| it.departed_at),
-            arrives: in_flight.map_or(Tick::MAX, |it| it.arrives_at),
+            sent,
+            arrives,
             delivery,
             tone,
             kind,
@@ -395,8 +419,8 @@ impl MessageBuilder<'_> {
             end,
             angle: origin.direction(end).degrees(),
             stop_fraction,
-            is_blocked_by_partition: is_blocked_by_partition && !is_waiting,
-            cause: in_flight.map_or(self.diagram.events, |it| it.cause),
+            is_blocked_by_partition: crosses_partition && !is_waiting,
+            cause,
             is_receiver_paused: status_of(self.world, id.to) == Status::Paused,
             queue_fraction: is_waiting.then_some(queue_front),
             payload_hash,
@@ -419,13 +443,23 @@ impl MessageBuilder<'_> {
         )
     }
 
-    fn texts(
+    /// Merged messages have only a color.
+    fn appearance(
         &self,
         id: MessageId,
         packet: &Packet,
         delivery: Delivery,
         is_waiting: bool,
-    ) -> (Tone, &'static str, String, String) {
+    ) -> Appearance {
+        if self.is_merged() {
+            return Appearance {
+                tone: tone_of(packet, self.diagram.meta),
+                kind: "",
+                label: String::new(),
+                name: String::new(),
+                marker: Marker::default(),
+            };
+        }
         let language = self.diagram.options.language;
         let description = describe(packet, self.diagram.meta);
         let label = match packet {
@@ -451,7 +485,8 @@ impl MessageBuilder<'_> {
         }
         let name = join_phrases(language, &parts);
         let label = truncated(&parts.swap_remove(0), LABEL_CHARACTERS_MAX);
-        (description.tone, description.kind, label, name)
+        let marker = Marker::new(packet, &label, self.diagram.meta, language);
+        Appearance { tone: description.tone, kind: description.kind, label, name, marker }
     }
 
     fn delivery(&self, id: MessageId, in_flight: Option<&InFlightMessage>) -> Delivery {
