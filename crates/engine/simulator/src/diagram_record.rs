@@ -4,58 +4,82 @@
 use quorate_core::diagrams::{DiagramRecord, Fate, NODES_MAX, RoleChange, Step, Transit};
 use quorate_core::{Argument, NodeId, NodeSet, Tick};
 
-use crate::{Event, EventKind, InFlightMessage, Lost, MessageId, Packet, World};
+use crate::{Event, EventKind, InFlightMessage, MessageId, Packet, World};
 
 impl Event {
     /// Adds the event to `record`. The event must have been recorded at
     /// [`Detail::All`](crate::Detail::All), and `world` must be the state right after it.
     pub fn add_to(&self, record: &mut DiagramRecord, world: &World) {
-        let processes = world.processes();
-        if processes.len() > NODES_MAX {
+        let node_count = world.processes().len();
+        if node_count > NODES_MAX {
             return;
         }
-        let at = world.now();
-        let lost = |it: &Lost| transit(it.message, &it.packet, (it.sent_at, at), Fate::Lost);
-        let ended = match &self.kind {
-            EventKind::Received { message, packet, sent_at } => {
-                transit(*message, packet, (*sent_at, at), Fate::Delivered(self.number))
-            }
-            EventKind::Lost(message) => lost(message),
-            _ => self.lost.as_ref().and_then(lost),
-        };
-        // An action can affect any number of nodes.
-        let affected = match (&self.kind, self.location) {
-            (EventKind::Action(_), _) => 0..processes.len(),
-            (_, Some(node)) if !node.is_client() => node.index()..node.index() + 1,
-            _ => 0..0,
-        };
-        for index in affected.filter(|index| world.nodes.host(NodeId::new(*index as u16)).booted) {
-            let node = NodeId::new(index as u16);
-            let process = &processes[index];
-            let role = process.node.summary().map(|summary| summary.role);
-            record.add_role(node, RoleChange { at, role, status: process.status });
-            let own = process.settings.as_deref();
-            let parameters = own.map_or(&world.setup().parameters, |own| &own.parameters);
-            for fired in &self.rules {
-                let is_named = || fired.text.arguments().first() == Some(&Argument::Node(node));
-                if self.location.map_or_else(is_named, |location| location == node)
-                    && let Some(note) = process.node.diagram_note(fired, parameters)
-                {
-                    let input = ended.as_ref().map(|it| (it.from, it.message.clone()));
-                    let fired = fired.clone();
-                    record.add_step(Step { event: self.number, at, node, fired, input, note });
-                }
-            }
-        }
+        let nodes = || (0..node_count as u16).map(NodeId::new);
+        let ended = self.ended_message(world.now());
+
         if matches!(self.kind, EventKind::Action(_)) {
-            let nodes = || (0..processes.len() as u16).map(NodeId::new);
+            // An action can affect any number of nodes and links.
+            for node in nodes() {
+                self.add_node_to(record, world, node, ended.as_ref());
+            }
             let unreachable = |from| nodes().filter(|to| world.is_cut(from, *to)).collect();
-            record.set_cuts(at, nodes().map(unreachable).collect());
+            record.set_cuts(world.now(), nodes().map(unreachable).collect());
+        } else if let Some(node) = self.location
+            && !node.is_client()
+        {
+            self.add_node_to(record, world, node, ended.as_ref());
         }
+
         if let Some(ended) = ended {
             record.add_message(ended);
         }
         record.violators = record.violators.union(self.violators(world));
+    }
+
+    /// The message between nodes that this event delivered or lost.
+    fn ended_message(&self, now: Tick) -> Option<Transit> {
+        let lost = match &self.kind {
+            EventKind::Received { message, packet, sent_at } => {
+                return transit(*message, packet, (*sent_at, now), Fate::Delivered(self.number));
+            }
+            EventKind::Lost(lost) => lost,
+            _ => self.lost.as_ref()?,
+        };
+        transit(lost.message, &lost.packet, (lost.sent_at, now), Fate::Lost)
+    }
+
+    /// Records a node's role, and a step for each of its rules that has a note for diagrams.
+    fn add_node_to(
+        &self,
+        record: &mut DiagramRecord,
+        world: &World,
+        node: NodeId,
+        input: Option<&Transit>,
+    ) {
+        if !world.nodes.host(node).booted {
+            return;
+        }
+        let at = world.now();
+        let process = &world.processes()[node.index()];
+        let role = process.node.summary().map(|summary| summary.role);
+        record.add_role(node, RoleChange { at, role, status: process.status });
+
+        let parameters = match process.settings.as_deref() {
+            Some(own) => &own.parameters,
+            None => &world.setup().parameters,
+        };
+        for fired in &self.rules {
+            // If the event has no location, a rule belongs to the node that its text names first.
+            let is_own = match self.location {
+                Some(location) => location == node,
+                None => fired.text.arguments().first() == Some(&Argument::Node(node)),
+            };
+            if is_own && let Some(note) = process.node.diagram_note(fired, parameters) {
+                let input = input.map(|transit| (transit.from, transit.message.clone()));
+                let fired = fired.clone();
+                record.add_step(Step { event: self.number, at, node, fired, input, note });
+            }
+        }
     }
 
     /// The node at which a safety property was violated, and the nodes that the report names.
