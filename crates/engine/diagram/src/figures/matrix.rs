@@ -20,9 +20,47 @@ const LINE: f64 = 20.0;
 const WRAPPED_LINE: f64 = 36.0;
 /// The height that a row of bare text can gain in a roomy panel.
 const LINE_GROWTH_MAX: f64 = 24.0;
-/// The smallest and the preferred distance between the rows of a list.
+/// The smallest and the preferred distance between the rows of a list, and between other rows.
 const LIST_PITCHES: (f64, f64) = (28.0, 36.0);
+const PITCH_MIN: f64 = 36.0;
+const PITCH: f64 = 48.0;
+/// The smallest distance between rows that have timers, that have two lines in a tile, and that
+/// are in a compact panel.
+const TIMER_PITCH_MIN: f64 = 42.0;
+const STACKED_PITCH_MIN: f64 = 42.0;
+const COMPACT_PITCH_MIN: f64 = 24.0;
+/// A wide panel prefers this distance for up to `FEW_ROWS` rows.
+const LARGE_PITCH: f64 = 58.0;
+const FEW_ROWS: usize = 6;
+/// The largest distance between rows is this fraction of the panel's width, within limits.
+const PITCH_MAX_SHARE: f64 = 0.125;
+const PITCH_MAX_LIMITS: (f64, f64) = (72.0, 100.0);
+/// The gap between rows takes this fraction of their height beyond one line, within limits.
+const ROW_GAP_SHARE: f64 = 0.25;
 const ROW_GAP_MIN: f64 = 3.0;
+const ROW_GAP_MAX: f64 = 14.0;
+/// The extra space between a row of bare text and a row of boxes below it.
+const TEXT_GAP: f64 = 4.0;
+/// The height of a line of a caption below its row.
+const CAPTION_LINE: f64 = 18.0;
+/// The height of the labels of column sets, and the distance from their top to their anchor.
+const SET_LABEL_HEIGHT: f64 = LINE + 2.0;
+const SET_LABEL_OFFSET: f64 = 7.0;
+/// The radius of the nodes in a narrow, a medium and a wide panel.
+const SMALL_RADIUS: f64 = 13.0;
+const MEDIUM_RADIUS: f64 = 15.0;
+const LARGE_RADIUS: f64 = 19.0;
+const NARROW_PANEL: f64 = 380.0;
+const WIDE_PANEL: f64 = 680.0;
+/// Row headers may take this fraction of the panel's width, or this width if that is more.
+const HEADER_SHARE: f64 = 0.3;
+const HEADER_ALLOWANCE: f64 = 90.0;
+/// If the table lacks more than this width, captions that exceed `CAPTION_SHARE_MAX` give way.
+const SHORTFALL_MAX: f64 = 40.0;
+const CAPTION_SHARE_MAX: f64 = 0.24;
+/// A compact panel has no height for captions below the rows. Beyond this width, it cuts them off.
+const CUT_CAPTION_PANEL: f64 = 420.0;
+const CUT_CAPTION_SHARE: f64 = 0.22;
 /// The widths of a matrix that holds still. The captions go below their rows if the columns would
 /// be narrower than this.
 const FIXED_HEADER_WIDTH: f64 = 102.0;
@@ -50,62 +88,59 @@ struct Grid {
 }
 
 impl Grid {
+    /// Divides the width among the tracks, the row headers, the columns and the captions, which
+    /// appear in that order. The columns get the width that the others leave.
     fn new(canvas: &Canvas<'_>, matrix: &Matrix, lines: &[Line], rows: &[&Row]) -> Self {
         let spare =
             canvas.width - matrix_fit::demand(canvas, matrix) + tracks::demand(canvas, matrix);
-        let nodes = lines.iter().filter_map(|it| subject(&it.1)).collect();
+        let nodes = lines.iter().filter_map(|(_, header)| subject(header)).collect();
         let tracks = Tracks::new(canvas, matrix, nodes, spare);
-        let gutter = tracks.width;
-        let spare = spare - gutter;
-        let is_wide = canvas.width >= 680.0;
-        let radius = if is_wide {
-            19.0
-        } else if canvas.width < 380.0 {
-            13.0
-        } else {
-            15.0
+
+        let radius = match canvas.width {
+            ..NARROW_PANEL => SMALL_RADIUS,
+            WIDE_PANEL.. => LARGE_RADIUS,
+            _ => MEDIUM_RADIUS,
         };
-        let headers = lines.iter().map(|it| matrix_fit::header_width(canvas, &it.1, radius));
-        let mut left = gutter + headers.fold(0.0, f64::max).min((canvas.width * 0.3).max(90.0));
-        let mut caption_width = matrix_fit::caption_width(canvas, matrix);
-        if matrix.has_fixed_widths {
-            left = gutter + FIXED_HEADER_WIDTH.min(canvas.width / 3.0);
-            let needed = FIXED_COLUMN_WIDTH * matrix.columns.len() as f64 + FIXED_CAPTION_WIDTH;
-            // The captions get a share of any further width, so that fewer of them are cut.
-            let extra = (canvas.width - left - needed) / (matrix.columns.len() + 1) as f64;
-            caption_width = if extra >= 0.0 { FIXED_CAPTION_WIDTH + extra } else { 0.0 };
-        } else if spare < -40.0 && caption_width > 0.24 * canvas.width {
-            let is_short = canvas.is_compact && canvas.width > 420.0;
-            caption_width = if is_short { 0.22 * canvas.width } else { 0.0 };
+        let left = tracks.width + row_header_width(canvas, matrix, lines, radius);
+        let caption_width = if matrix.has_fixed_widths {
+            fixed_caption_width(matrix, canvas.width - left)
+        } else {
+            fitted_caption_width(canvas, matrix, spare - tracks.width)
+        };
+
+        // A matrix without columns gets one, in which its rows say that they are empty.
+        let columns_width = canvas.width - left - caption_width;
+        let (visible, mut widths) = matrix_fit::columns(canvas, matrix, rows, columns_width);
+        if widths.is_empty() {
+            widths.push(columns_width);
         }
-        let width = canvas.width - left - caption_width;
-        let (visible, widths) = matrix_fit::columns(canvas, matrix, rows, width);
         let mut edges = vec![left];
-        for width in if widths.is_empty() { vec![width] } else { widths } {
-            edges.push(edges[edges.len() - 1] + width);
+        let mut right = left;
+        for width in widths {
+            right += width;
+            edges.push(right);
         }
-        // A sequence keeps its free space on the right, where it grows.
-        let unused = canvas.width - caption_width - edges[edges.len() - 1];
+
+        // A table is centered, but a sequence keeps its free space on the right, where it grows.
+        let unused = canvas.width - caption_width - right;
         let shift = if matrix.is_sequence { 0.0 } else { unused.max(0.0) / 2.0 };
-        edges.iter_mut().for_each(|edge| *edge += shift);
-        let gutter = gutter + shift;
-        let omitted_columns = matrix.omitted_columns + visible.omitted;
-        let omits_captions =
-            canvas.bottom.is_some() && rows.iter().any(|it| shows_set_name(canvas, it));
+        for edge in &mut edges {
+            *edge += shift;
+        }
+
+        let mut tiles = rows.iter().flat_map(|row| &row.tiles);
         Self {
+            gutter: tracks.width + shift,
             tracks,
-            boundaries: canvas.boundaries(rows.iter().map(|it| subject(&it.header))),
-            gutter,
+            boundaries: canvas.boundaries(rows.iter().map(|row| subject(&row.header))),
             edges,
-            omits_captions,
+            omits_captions: canvas.bottom.is_some()
+                && rows.iter().any(|row| shows_set_name(canvas, row)),
             caption_width,
             radius,
             columns: visible.lines,
-            omitted_columns,
-            is_stacked: rows
-                .iter()
-                .flat_map(|it| &it.tiles)
-                .any(|it| matrix_fit::stacks_former(matrix, it)),
+            omitted_columns: matrix.omitted_columns + visible.omitted,
+            is_stacked: tiles.any(|tile| matrix_fit::stacks_former(matrix, tile)),
         }
     }
 
@@ -160,58 +195,114 @@ impl Grid {
     }
 }
 
+fn row_header_width(canvas: &Canvas<'_>, matrix: &Matrix, lines: &[Line], radius: f64) -> f64 {
+    if matrix.has_fixed_widths {
+        return FIXED_HEADER_WIDTH.min(canvas.width / 3.0);
+    }
+    let widths = lines.iter().map(|(_, header)| matrix_fit::header_width(canvas, header, radius));
+    widths.fold(0.0, f64::max).min((canvas.width * HEADER_SHARE).max(HEADER_ALLOWANCE))
+}
+
+/// The part of `width` for the captions of a matrix that holds still, or 0 if they do not fit.
+fn fixed_caption_width(matrix: &Matrix, width: f64) -> f64 {
+    let needed = FIXED_COLUMN_WIDTH * matrix.columns.len() as f64 + FIXED_CAPTION_WIDTH;
+    // The captions get a share of any further width, so that fewer of them are cut.
+    let extra = (width - needed) / (matrix.columns.len() + 1) as f64;
+    if extra >= 0.0 { FIXED_CAPTION_WIDTH + extra } else { 0.0 }
+}
+
+/// The width of the captions beside a table that has `spare` width, or 0 if they go below the rows.
+fn fitted_caption_width(canvas: &Canvas<'_>, matrix: &Matrix, spare: f64) -> f64 {
+    let natural = matrix_fit::caption_width(canvas, matrix);
+    let must_give_way = spare < -SHORTFALL_MAX && natural > CAPTION_SHARE_MAX * canvas.width;
+    if !must_give_way {
+        natural
+    } else if canvas.is_compact && canvas.width > CUT_CAPTION_PANEL {
+        CUT_CAPTION_SHARE * canvas.width
+    } else {
+        0.0
+    }
+}
+
+/// Draws a matrix from top to bottom: the headers, the rows, and the remarks.
 pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     let visible = matrix_fit::rows(canvas, matrix);
     let rows: Vec<_> = visible.lines.iter().map(|(index, _)| &matrix.rows[*index]).collect();
     let grid = Grid::new(canvas, matrix, &visible.lines, &rows);
     let shows_cursors = matrix_cursors::are_shown(canvas, matrix);
+
+    // Draw everything above the rows.
     if shows_cursors {
         matrix_cursors::draw_legend(canvas, matrix);
     }
     draw_groups(canvas, &grid);
     let top = canvas.y;
     let earlier = count_of_earlier_columns(canvas, &grid, matrix);
-    let start = canvas.description.len();
+    let first_header = canvas.description.len();
     draw_column_headers(canvas, &grid, matrix, earlier.as_ref().unwrap_or(&matrix.corner));
-    canvas.section.rows.push(header_cells(canvas, &grid, matrix, start));
+    canvas.section.rows.push(header_cells(canvas, &grid, matrix, first_header));
     let omissions = omissions(canvas, &grid, matrix, visible.omitted, earlier.is_some());
-    let label_y = canvas.y + 7.0;
-    let has_sets = matrix.column_sets.iter().any(|it| grid.position(&it.column).is_some());
-    canvas.y += if has_sets { LINE + 2.0 } else { 0.0 };
-    let divider = matrix.divider.as_ref().and_then(|it| Some((grid.position(&it.0)?, &it.1)));
-    let remarks = |canvas: &mut Canvas<'_>, band| {
-        canvas.y += if divider.is_some_and(|it| !it.1.is_empty()) { LINE } else { 0.0 };
+    let label_y = canvas.y + SET_LABEL_OFFSET;
+    if matrix.column_sets.iter().any(|set| grid.position(&set.column).is_some()) {
+        canvas.y += SET_LABEL_HEIGHT;
+    }
+
+    // The rows get the height that the footer leaves, so it is measured now and drawn last.
+    let divider = matrix.divider.as_ref().and_then(|(id, label)| Some((grid.position(id)?, label)));
+    let draw_footer = |canvas: &mut Canvas<'_>, band| {
+        if divider.is_some_and(|(_, label)| !label.is_empty()) {
+            canvas.y += LINE;
+        }
         draw_remarks(canvas, &grid, &rows, band, &omissions);
     };
-    let reserved = canvas.height_of(&|it| remarks(it, Area::default()));
-    let bands = place_rows(canvas, &grid, &rows, reserved);
+    let footer_height = canvas.height_of(&|scratch| draw_footer(scratch, Area::default()));
+    let bands = place_rows(canvas, &grid, &rows, footer_height);
+
     for set in &matrix.column_sets {
         draw_column_set(canvas, &grid, set, (&visible.lines, &bands), label_y);
     }
-    for (((_, header), row), band) in visible.lines.iter().zip(&rows).zip(&bands) {
-        draw_row(canvas, &grid, header, row, *band);
+    for (index, (_, header)) in visible.lines.iter().enumerate() {
+        draw_row(canvas, &grid, header, rows[index], bands[index]);
         if shows_cursors {
-            matrix_cursors::draw(canvas, row, *band, &grid.columns, &grid.edges);
+            matrix_cursors::draw(canvas, rows[index], bands[index], &grid.columns, &grid.edges);
         }
     }
-    let body =
-        Area { top, bottom: bands.last().map_or(canvas.y, |it| it.bottom), ..Area::default() };
+
+    // Add the parts that span all rows.
+    let bottom = bands.last().map_or(canvas.y, |band| band.bottom);
+    name_columns(canvas, &grid, Area { top, bottom, ..Area::default() });
+    if let Some((column, label)) = divider {
+        draw_divider(canvas, Point::new(grid.edges[column + 1], top), label);
+    }
+    draw_network(canvas, &grid, (&visible.lines, &bands), label_y - LINE + 1.0);
+    draw_footer(canvas, bands.last().copied().unwrap_or_default());
+}
+
+/// Lets lessons highlight each column, over the height of `body`.
+fn name_columns(canvas: &mut Canvas<'_>, grid: &Grid, body: Area) {
     for (column, (_, header)) in grid.columns.iter().enumerate() {
         let bounds = grid.cell(column, body).expanded(1.0);
         canvas.name(&format!("column/{}", header.id), bounds, Outline::Tint, &full_name(header));
     }
-    if let Some((column, label)) = divider {
-        let [from, to] = [top, canvas.y + 3.0].map(|y| Point::new(grid.edges[column + 1], y));
-        let size = Size::new(canvas.measure(Pen::LABEL, label).min(canvas.width) + 8.0, 16.0);
-        let bounds = canvas.placement.inside(Point::new(to.x, to.y + 9.0), size);
-        let marked = if label.is_empty() { area(to.x - 1.0, top, 2.0, to.y - top) } else { bounds };
-        canvas.element("divider", marked, label, |canvas| {
-            canvas.line("fig-stroke", from, to);
-            canvas.text(Pen::LABEL, bounds.center(), size.width, label);
-        });
-    }
-    draw_network(canvas, &grid, (&visible.lines, &bands), label_y - LINE + 1.0);
-    remarks(canvas, bands.last().copied().unwrap_or_default());
+}
+
+/// Draws the line between two columns down past the rows, with its label below it. A highlight
+/// marks the label, or the line if there is no label.
+fn draw_divider(canvas: &mut Canvas<'_>, from: Point, label: &str) {
+    const OVERHANG: f64 = 3.0;
+    const LABEL_OFFSET: f64 = 9.0;
+    const LABEL_PADDING: f64 = 8.0;
+    const LABEL_HEIGHT: f64 = 16.0;
+
+    let to = Point::new(from.x, canvas.y + OVERHANG);
+    let width = canvas.measure(Pen::LABEL, label).min(canvas.width) + LABEL_PADDING;
+    let center = Point::new(to.x, to.y + LABEL_OFFSET);
+    let bounds = canvas.placement.inside(center, Size::new(width, LABEL_HEIGHT));
+    let line = area(from.x - 1.0, from.y, 2.0, to.y - from.y);
+    canvas.element("divider", if label.is_empty() { line } else { bounds }, label, |canvas| {
+        canvas.line("fig-stroke", from, to);
+        canvas.text(Pen::LABEL, bounds.center(), width, label);
+    });
 }
 
 /// Draws the messages and the partition.
@@ -257,50 +348,81 @@ fn shows_set_name(canvas: &Canvas<'_>, row: &Row) -> bool {
         && (!canvas.is_compact || canvas.is_marked(&format!("{}/set", row.header.id)))
 }
 
-/// Divides the height among the rows, and returns their bounds.
-fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64) -> Vec<Area> {
-    let margins = rows.iter().enumerate().map(|(index, row)| {
-        let follows_text = index > 0 && is_slim(rows[index - 1]) && !is_slim(row);
-        let above = LINE * f64::from(shows_set_name(canvas, row)) + 4.0 * f64::from(follows_text);
-        let divider = DIVIDER_HEIGHT * f64::from(grid.boundaries.contains(&index));
-        (above + divider, 18.0 * grid.caption_lines(canvas, row).len() as f64)
-    });
-    let margins: Vec<_> = margins.collect();
-    let slim = rows.iter().filter(|it| is_slim(it));
-    let text_height: f64 = slim.clone().map(|it| grid.slim_height(canvas, it)).sum();
-    let fixed = margins.iter().map(|it| it.0 + it.1).sum::<f64>() + text_height;
-    let has_timers = rows.iter().flat_map(|it| &it.tiles).any(|it| it.remaining.is_some());
+/// The space around a row.
+struct Margins {
+    /// For the name of the row's set, and for a partition's divider.
+    above: f64,
+    /// For the row's caption.
+    below: f64,
+}
+
+impl Margins {
+    fn new(canvas: &Canvas<'_>, grid: &Grid, rows: &[&Row], index: usize) -> Self {
+        let row = rows[index];
+        let mut above = 0.0;
+        if shows_set_name(canvas, row) {
+            above += LINE;
+        }
+        if index > 0 && is_slim(rows[index - 1]) && !is_slim(row) {
+            above += TEXT_GAP;
+        }
+        if grid.boundaries.contains(&index) {
+            above += DIVIDER_HEIGHT;
+        }
+        Self { above, below: CAPTION_LINE * grid.caption_lines(canvas, row).len() as f64 }
+    }
+}
+
+/// The smallest, the preferred and the largest distance between rows of boxes.
+fn pitch_range(canvas: &Canvas<'_>, grid: &Grid, rows: &[&Row]) -> [f64; 3] {
     // In free play, the rows keep room for a second line, so that they do not move if they get one.
     let is_staged = !canvas.scene.options.staging.panels.is_empty();
-    let (min, natural) = if is_staged && grid.is_list(canvas, rows) {
+    let (usual_min, natural) = if is_staged && grid.is_list(canvas, rows) {
         LIST_PITCHES
     } else {
-        let is_large = canvas.width >= 680.0 && rows.len() <= 6;
-        (36.0 + 6.0 * f64::from(has_timers), if is_large { 58.0 } else { 48.0 })
+        let mut tiles = rows.iter().flat_map(|row| &row.tiles);
+        let has_timers = tiles.any(|tile| tile.remaining.is_some());
+        let is_large = canvas.width >= WIDE_PANEL && rows.len() <= FEW_ROWS;
+        let min = if has_timers { TIMER_PITCH_MIN } else { PITCH_MIN };
+        (min, if is_large { LARGE_PITCH } else { PITCH })
     };
-    let min = if canvas.is_compact { 24.0 } else { min };
-    let lines = slim.count();
-    let boxes = rows.len() - lines;
-    let needed = reserved + fixed + natural * boxes as f64;
-    let growth = canvas.share(needed, rows.len(), [0.0, 0.0, LINE_GROWTH_MAX]);
-    let pitch = canvas.stretch(
-        reserved + fixed + growth * lines as f64,
-        boxes,
-        [
-            if grid.is_stacked { 42.0 } else { min },
-            natural,
-            (canvas.width / 8.0).clamp(72.0, 100.0),
-        ],
-    );
-    let bands = rows.iter().zip(margins).map(|(row, (above, below))| {
-        let pitch = if is_slim(row) { grid.slim_height(canvas, row) + growth } else { pitch };
-        let gap = ((pitch - 20.0) / 4.0).clamp(ROW_GAP_MIN, 14.0);
-        let width = grid.right() + grid.caption_width - grid.gutter;
-        let band = area(grid.gutter, canvas.y + above + gap / 2.0, width, pitch - gap);
+    let min = if grid.is_stacked {
+        STACKED_PITCH_MIN
+    } else if canvas.is_compact {
+        COMPACT_PITCH_MIN
+    } else {
+        usual_min
+    };
+    let (low, high) = PITCH_MAX_LIMITS;
+    [min, natural, (canvas.width * PITCH_MAX_SHARE).clamp(low, high)]
+}
+
+/// Divides the height, less `reserved`, among the rows, and returns their bounds. A row of bare
+/// text gains a limited share of any spare height, and the rows of boxes share the rest equally.
+fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64) -> Vec<Area> {
+    let margins: Vec<_> =
+        (0..rows.len()).map(|index| Margins::new(canvas, grid, rows, index)).collect();
+    let text_rows = rows.iter().filter(|row| is_slim(row));
+    let text_height: f64 = text_rows.clone().map(|row| grid.slim_height(canvas, row)).sum();
+    let fixed = margins.iter().map(|margin| margin.above + margin.below).sum::<f64>() + text_height;
+    let text_count = text_rows.count();
+    let box_count = rows.len() - text_count;
+
+    let pitches @ [_, natural, _] = pitch_range(canvas, grid, rows);
+    let natural_height = reserved + fixed + natural * box_count as f64;
+    let growth = canvas.share(natural_height, rows.len(), [0.0, 0.0, LINE_GROWTH_MAX]);
+    let taken = reserved + fixed + growth * text_count as f64;
+    let box_pitch = canvas.stretch(taken, box_count, pitches);
+
+    let width = grid.right() + grid.caption_width - grid.gutter;
+    let mut bands = Vec::with_capacity(rows.len());
+    for (row, Margins { above, below }) in rows.iter().zip(margins) {
+        let pitch = if is_slim(row) { grid.slim_height(canvas, row) + growth } else { box_pitch };
+        let gap = ((pitch - LINE) * ROW_GAP_SHARE).clamp(ROW_GAP_MIN, ROW_GAP_MAX);
+        bands.push(area(grid.gutter, canvas.y + above + gap / 2.0, width, pitch - gap));
         canvas.y += above + pitch + below;
-        band
-    });
-    bands.collect()
+    }
+    bands
 }
 
 fn draw_groups(canvas: &mut Canvas<'_>, grid: &Grid) {
