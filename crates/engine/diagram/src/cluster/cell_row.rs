@@ -91,10 +91,13 @@ impl CellRowVisual {
     /// Lays out the last cells of a node's first cell row. Returns `None` if the row is empty, or
     /// if it has one cell per node and the cells do not all fit.
     pub(crate) fn new(view: &NodeView, nodes: usize, options: &ClusterOptions) -> Option<Self> {
-        let cell_row = view
-            .cell_rows
-            .first()
-            .filter(|cell_row| !cell_row.cells.is_empty() || cell_row.base.is_some())?;
+        let language = options.language;
+        let cell_row = view.cell_rows.first()?;
+        if cell_row.cells.is_empty() && cell_row.base.is_none() {
+            return None;
+        }
+
+        // A row with one cell per node also has a gap for each node that is missing.
         let is_by_node = cell_row.base.is_none()
             && cell_row.cells.iter().all(|cell| matches!(cell.position, Position::Node(_)));
         let cells = if is_by_node {
@@ -106,41 +109,49 @@ impl CellRowVisual {
             return None;
         }
         let hidden_count = cells.len().saturating_sub(CELLS_MAX);
-        let is_simplified = [ClusterDetail::Terms, ClusterDetail::Fields]
-            .into_iter()
-            .any(|it| options.staging.hides(it));
+
+        // A lesson that hides terms or fields labels the entries with their commands.
+        let is_simplified = options.staging.hides(ClusterDetail::Terms)
+            || options.staging.hides(ClusterDetail::Fields);
         let entries = if is_simplified { EntryText::Command } else { options.entries };
         let visual = |cell: &Cell| {
-            let visual = CellVisual::new(cell, options.language, entries);
+            let visual = CellVisual::new(cell, language, entries);
             CellVisual {
                 is_own: holds_request(options.request, cell.request, &visual.value),
                 ..visual
             }
         };
-        // A snapshot is shown as one cell before the remaining entries.
-        let base = cell_row.base.filter(|_| hidden_count == 0).map(|base| CellVisual {
-            text: format!("≤{}", base.label()),
-            ..visual(&Cell::new(
-                base,
-                0,
-                Value::Phrase(phrase!("snapshot of all entries up to this index")),
-            ))
-        });
-        let cells = base.into_iter().chain(cells.iter().skip(hidden_count).map(visual)).collect();
-        let epoch_name =
-            cell_row.epoch.filter(|_| has_log(view)).map(|it| it.as_str(options.language));
-        let is_operation = |cell: &Cell| matches!(cell.value, Value::Operation(_));
-        let shows_commands =
-            entries == EntryText::Command && cell_row.cells.iter().any(is_operation);
-        let caption = match view.cell_caption.filter(|_| !shows_commands) {
-            Some(caption) => caption.as_str(options.language).to_owned(),
-            None => default_caption(cell_row, entries, options.language),
+
+        // A snapshot is shown as one cell before the remaining entries, if they are all visible.
+        let mut visuals = Vec::with_capacity(CELLS_MAX + 1);
+        if let Some(base) = cell_row.base
+            && hidden_count == 0
+        {
+            let meaning = Value::Phrase(phrase!("snapshot of all entries up to this index"));
+            let snapshot = visual(&Cell::new(base, 0, meaning));
+            visuals.push(CellVisual { text: format!("≤{}", base.label()), ..snapshot });
+        }
+        visuals.extend(cells[hidden_count..].iter().map(visual));
+
+        // The protocol's caption explains its own labels, which the commands replace.
+        let shows_commands = entries == EntryText::Command
+            && cell_row.cells.iter().any(|cell| matches!(cell.value, Value::Operation(_)));
+        let caption = match view.cell_caption {
+            Some(caption) if !shows_commands => caption.as_str(language).to_owned(),
+            _ => default_caption(cell_row, entries, language),
+        };
+        let epoch_name = match cell_row.epoch {
+            Some(name) if has_log(view) => Some(name.as_str(language)),
+            _ => None,
         };
         let is_self_labeled =
-            |it: &Cell| matches!(it.position, Position::Pair(..)) && it.label.is_some();
-        let position_name = (!cell_row.cells.iter().any(is_self_labeled))
-            .then(|| cell_row.position.as_str(options.language));
-        Some(Self { cells, hidden_count, is_by_node, epoch_name, caption, position_name })
+            |cell: &Cell| matches!(cell.position, Position::Pair(..)) && cell.label.is_some();
+        let position_name = if cell_row.cells.iter().any(is_self_labeled) {
+            None
+        } else {
+            Some(cell_row.position.as_str(language))
+        };
+        Some(Self { cells: visuals, hidden_count, is_by_node, epoch_name, caption, position_name })
     }
 
     /// Lists the cells for screen readers, as in "index 1: SET x 8 (term 1)".
