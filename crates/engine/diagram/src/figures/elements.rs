@@ -13,6 +13,33 @@ const CROWN: &str = "M-4.5 3L-5.5-2.5L-2.5 0L0-4L2.5 0L5.5-2.5L4.5 3Z";
 const EXCLAMATION_MARK: &str = "M-1-4H1V1H-1ZM-1 2H1V4H-1Z";
 /// A narrower tile has less padding, so that two characters still fit.
 const NARROW_TILE: f64 = 22.0;
+const PAUSE: &str = "M-2-2.5V2.5M2-2.5V2.5";
+const CROSS: &str = "M-2.5-2.5L2.5 2.5M2.5-2.5L-2.5 2.5";
+/// The smallest nodes that fit a letter, and an icon above it.
+const LETTER_RADIUS: f64 = 10.0;
+const ICON_RADIUS: f64 = 12.0;
+/// The font size of a node's letter as a fraction of the radius, and its minimum.
+const LETTER_SIZE: f64 = 0.75;
+const LETTER_SIZE_MIN: f64 = 13.0;
+/// How far an icon pushes the letter down.
+const LETTER_SHIFT: f64 = 3.5;
+/// The distance between a node and the ring that shows its selection.
+const SELECTION_GAP: f64 = 3.5;
+/// The place of the sign of a violation relative to the node's center, in radii, and its radius.
+const VIOLATION_OFFSET: Point = Point::new(0.8, -0.65);
+const VIOLATION_RADIUS: f64 = 4.0;
+/// Labels stay out of this fraction of a node's radius.
+const BLOCKED_RADIUS: f64 = 0.8;
+
+fn status_icon(status: Status, is_leader: bool) -> Option<Shape> {
+    let (class, path) = match status {
+        Status::Up if is_leader => ("fig-crown", CROWN),
+        Status::Up => return None,
+        Status::Paused => ("fig-stroke tone-down", PAUSE),
+        Status::Crashed | Status::Halted => ("fig-stroke tone-refuse", CROSS),
+    };
+    Some(Shape::path(class, path))
+}
 
 /// The classes of a box.
 pub(super) fn box_class(look: Look) -> String {
@@ -154,11 +181,15 @@ impl Canvas<'_> {
     /// Draws a node with its current role and status.
     pub(super) fn node(&mut self, node: NodeId, at: Point, radius: f64) {
         let Some(process) = self.run.state.processes.get(node.index()) else { return };
-        let role =
-            process.node.summary().map(|it| it.role).filter(|_| process.status == Status::Up);
+        let status = process.status;
+        let role = match process.node.summary() {
+            Some(summary) if status == Status::Up => Some(summary.role),
+            _ => None,
+        };
         let hides_roles = self.scene.options.staging.hides(ClusterDetail::Roles);
         let is_leader = role.is_some_and(|role| role.has_crown) && !hides_roles;
-        let pen = Pen::bold((radius * 0.75).max(13.0).round());
+
+        let pen = Pen::bold((radius * LETTER_SIZE).max(LETTER_SIZE_MIN).round());
         let (class, pen) = match role {
             None => ("fig-disc is-stopped", pen.dim()),
             Some(_) if is_leader => ("fig-disc is-leading", pen.inverse()),
@@ -166,7 +197,7 @@ impl Canvas<'_> {
         };
         let shape = self.group("fig-node", |canvas| {
             if canvas.scene.options.selection == Selection::Node(node) {
-                canvas.shapes.push(Shape::circle("fig-selection", radius + 3.5).at(at));
+                canvas.shapes.push(Shape::circle("fig-selection", radius + SELECTION_GAP).at(at));
             }
             canvas.shapes.push(Shape::circle(class, radius).at(at));
             if role.is_some_and(is_faulty) {
@@ -174,45 +205,57 @@ impl Canvas<'_> {
             }
             if canvas.run.record.violators.contains(node) && canvas.scene.options.shows_violations()
             {
-                // A red ring would make the node that observed a violation look faulty.
-                let corner = Point::new(at.x + 0.8 * radius, at.y - 0.65 * radius);
-                let sign =
-                    Shape::group("fig-violation").with(Shape::circle("fig-fill tone-refuse", 4.0));
-                canvas.shapes.push(sign.at(corner));
-                canvas.shapes.push(Shape::path("fig-crown", EXCLAMATION_MARK).at(corner));
+                canvas.violation_sign(at, radius);
             }
-            let mut letter = at;
-            let sign = match process.status {
-                Status::Up => is_leader.then_some(("fig-crown", CROWN)),
-                Status::Paused => Some(("fig-stroke tone-down", "M-2-2.5V2.5M2-2.5V2.5")),
-                _ => Some(("fig-stroke tone-refuse", "M-2.5-2.5L2.5 2.5M2.5-2.5L-2.5 2.5")),
-            };
-            if let Some((class, path)) = sign.filter(|_| radius >= 12.0) {
-                canvas
-                    .shapes
-                    .push(Shape::path(class, path).at(Point::new(at.x, at.y - radius / 2.0)));
-                letter.y += 3.5;
-            }
-            if radius >= 10.0 {
-                canvas.text(pen, letter, 2.0 * radius, &node.to_string());
-            }
+            canvas.icon_and_letter(node, status_icon(status, is_leader), pen, at, radius);
         });
+
+        // The text alternative lists every node that stands out in the picture.
         let has_sign = is_leader || role.is_none_or(is_faulty);
         let name = match role {
-            None => format!("{node}, {}", self.run.status_name(process.status)),
+            None => format!("{node}, {}", self.run.status_name(status)),
             Some(_) if hides_roles && !has_sign => node.to_string(),
             Some(role) => format!("{node}, {}", self.run.word(role.label)),
         };
         if has_sign && !self.section.signs.contains(&name) {
             self.section.signs.push(name.clone());
         }
-        self.placement.block(disc(at, 0.8 * radius));
+
+        self.placement.block(disc(at, BLOCKED_RADIUS * radius));
         self.name(&format!("node/{node}"), disc(at, radius), Outline::Round, &name);
-        let shape = self.selectable(
-            shape.with_accessible_name(&name).with_tooltip(&name),
-            Selection::Node(node),
-        );
+        let shape = shape.with_accessible_name(&name).with_tooltip(&name);
+        let shape = self.selectable(shape, Selection::Node(node));
         self.shapes.push(shape);
+    }
+
+    /// Marks the edge of a node that observed a violation. A red ring would make it look faulty.
+    fn violation_sign(&mut self, at: Point, radius: f64) {
+        let corner =
+            Point::new(at.x + VIOLATION_OFFSET.x * radius, at.y + VIOLATION_OFFSET.y * radius);
+        let background = Shape::circle("fig-fill tone-refuse", VIOLATION_RADIUS);
+        self.shapes.push(Shape::group("fig-violation").with(background).at(corner));
+        self.shapes.push(Shape::path("fig-crown", EXCLAMATION_MARK).at(corner));
+    }
+
+    /// Fills a node with its letter and the icon above it, as far as they fit.
+    fn icon_and_letter(
+        &mut self,
+        node: NodeId,
+        icon: Option<Shape>,
+        pen: Pen,
+        at: Point,
+        radius: f64,
+    ) {
+        let mut letter = at;
+        if let Some(icon) = icon
+            && radius >= ICON_RADIUS
+        {
+            self.shapes.push(icon.at(Point::new(at.x, at.y - radius / 2.0)));
+            letter.y += LETTER_SHIFT;
+        }
+        if radius >= LETTER_RADIUS {
+            self.text(pen, letter, 2.0 * radius, &node.to_string());
+        }
     }
 
     /// The status of a node that is not running.
