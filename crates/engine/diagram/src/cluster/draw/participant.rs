@@ -37,6 +37,21 @@ const CROSS: &str = "M-4-4L4 4M4-4L-4 4";
 const PAUSE: &str = "M-3-4V4M3-4V4";
 const PROMPT: &str = "M-13-11L-6-5L-13 1M-2 3H8";
 const ICON_RADIUS: f64 = 40.0;
+const ICON_SCALE_MIN: f64 = 0.6;
+/// The distance from a node's center to its icon, in radii: above the letter, above the letter and
+/// the status label, and along each axis to a small node's edge.
+const ICON_RISE: f64 = 0.46;
+const ICON_RISE_WITH_HEADLINE: f64 = 0.63;
+const ICON_CORNER: f64 = 0.8;
+/// The font size of a node's letter in radii, alone and above a status label.
+const LETTER_SIZE: f64 = 0.72;
+const LETTER_SIZE_WITH_HEADLINE: f64 = 0.55;
+/// How far an icon pushes the letter down, in radii.
+const LETTER_SHIFT: f64 = 0.18;
+/// The distance from the letter's baseline to the status label.
+const LETTER_GAP: f64 = 1.0;
+/// How far the halo reaches beyond a node.
+const HALO_WIDTH: f64 = 2.0;
 /// The smallest nodes that fit a letter, an icon above it, and a status label below it.
 const LETTER_RADIUS: f64 = 6.0;
 const STACKED_RADIUS: f64 = 15.0;
@@ -162,58 +177,86 @@ pub(super) fn look(node: &NodeVisual) -> String {
 
 /// Renders a node without its timer and caption.
 pub(super) fn node(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
-    let (layout, radius) = (&diagram.layout, diagram.layout.radius);
+    let layout = &diagram.layout;
     let name = full_name(node, diagram, highlights);
     // A proposer that backs off keeps the color of a rejection.
     let contender = diagram.contender_of_node(node.id).filter(|_| node.tone != Tone::Rejection);
     let class = with_color(format!("node {}", look(node)), contender.map(class::contender));
+
     let mut shape = group(node.id, &class, name, diagram.options.language, highlights).at(node.at);
-    shape.push(Shape::circle("halo", layout.outer_radius() + 2.0));
+    shape.push(Shape::circle("halo", layout.outer_radius() + HALO_WIDTH));
     if node.is_crowned() {
         shape.push(Shape::circle("glow", layout.outer_radius()));
     }
-    shape.push(Shape::circle("body", radius));
+    shape.push(Shape::circle("body", layout.radius));
+    push_contents(&mut shape, node, layout);
+    shape
+}
+
+/// Fills a node with as much as fits of its icon, its letter and its status label, from the top.
+fn push_contents(shape: &mut Shape, node: &NodeVisual, layout: &Layout) {
+    let radius = layout.radius;
+    let is_stacked = radius >= STACKED_RADIUS;
     let mark = match node.status {
         Status::Crashed | Status::Halted => Some(("cross", CROSS)),
         Status::Paused => Some(("bars", PAUSE)),
         Status::Up => node.is_crowned().then_some(("crown", CROWN)),
     };
+
+    // A wide status label moves up, unless an icon leaves no room for that.
     let headline = headline_font(node, layout);
-    let has_headline = headline.is_some();
-    // An icon leaves no room to move up.
-    let width = headline.filter(|_| mark.is_none()).map_or(0.0, |it| it.width(&node.headline));
-    let baseline = headline_baseline(width, radius);
-    let font = Font::bold((radius * if has_headline { 0.55 } else { 0.72 }).max(Font::LABEL.size));
-    let letter = node.id.to_string();
-    // All names of one length appear together, so a wide one such as W1 is condensed.
-    let name_width_max = NAME_WIDTH_MAX * radius;
-    let has_letter = radius >= LETTER_RADIUS
-        && letter.len() as f64 * LETTER_WIDTH_MIN * font.size <= name_width_max;
-    // The icon is drawn above the node's letter or, if the node is small, at the node's edge.
-    let is_stacked = radius >= STACKED_RADIUS;
-    if let Some((class, path)) = mark.filter(|_| is_stacked || node.status != Status::Up) {
-        let at = match (is_stacked, has_letter) {
-            (true, _) => Point::new(0.0, radius * if has_headline { -0.63 } else { -0.46 }),
-            (false, true) => Point::new(0.8 * radius, -0.8 * radius),
-            (false, false) => Point::default(),
-        };
-        shape.push(icon(class, path, (radius / ICON_RADIUS).max(0.6), at));
-    }
-    if has_letter {
-        let letter_offset = if is_stacked && mark.is_some() { radius * 0.18 } else { 0.0 };
-        let y = headline
-            .map_or(font.size * LETTER_BASELINE + letter_offset, |it| baseline - it.size - 1.0);
-        let mut name = Shape::text("node-name", Point::new(0.0, y), font, &letter);
-        if font.width(&letter) > name_width_max {
-            name =
-                name.number("textLength", name_width_max).set("lengthAdjust", "spacingAndGlyphs");
+    let baseline = match headline {
+        Some(font) if mark.is_none() => headline_baseline(font.width(&node.headline), radius),
+        _ => headline_baseline(0.0, radius),
+    };
+    let (letter_size, icon_rise) = match headline {
+        Some(_) => (LETTER_SIZE_WITH_HEADLINE, ICON_RISE_WITH_HEADLINE),
+        None => (LETTER_SIZE, ICON_RISE),
+    };
+    let letter_font = Font::bold((radius * letter_size).max(Font::LABEL.size));
+    let letter_y = match headline {
+        Some(font) => baseline - font.size - LETTER_GAP,
+        None if is_stacked && mark.is_some() => {
+            letter_font.size * LETTER_BASELINE + radius * LETTER_SHIFT
         }
-        shape.push(name);
+        None => letter_font.size * LETTER_BASELINE,
+    };
+    let letter = letter(node.id, letter_font, letter_y, radius);
+
+    // A small node has no crown. Its other icons go at its edge, or in place of its letter.
+    if let Some((class, path)) = mark
+        && (is_stacked || node.status != Status::Up)
+    {
+        let at = if is_stacked {
+            Point::new(0.0, -icon_rise * radius)
+        } else if letter.is_some() {
+            Point::new(ICON_CORNER * radius, -ICON_CORNER * radius)
+        } else {
+            Point::default()
+        };
+        shape.push(icon(class, path, (radius / ICON_RADIUS).max(ICON_SCALE_MIN), at));
+    }
+    if let Some(letter) = letter {
+        shape.push(letter);
     }
     if let Some(font) = headline {
         shape.push(Shape::text("headline", Point::new(0.0, baseline), font, &node.headline));
     }
-    shape
+}
+
+/// A node's name, if it fits. All names of one length appear together, so a wide one such as W1 is
+/// condensed.
+fn letter(id: NodeId, font: Font, baseline: f64, radius: f64) -> Option<Shape> {
+    let text = id.to_string();
+    let width_max = NAME_WIDTH_MAX * radius;
+    if radius < LETTER_RADIUS || text.len() as f64 * LETTER_WIDTH_MIN * font.size > width_max {
+        return None;
+    }
+    let mut shape = Shape::text("node-name", Point::new(0.0, baseline), font, &text);
+    if font.width(&text) > width_max {
+        shape = shape.number("textLength", width_max).set("lengthAdjust", "spacingAndGlyphs");
+    }
+    Some(shape)
 }
 
 /// A bar that shows the time left on a lease.
