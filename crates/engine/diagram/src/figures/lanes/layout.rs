@@ -21,6 +21,9 @@ pub(super) const ROLE_LINE: f64 = 15.0;
 pub(super) const NODE_GAP: f64 = 6.0;
 /// A role below its node wraps at this width.
 const ROLE_WIDTH_MAX: f64 = 76.0;
+/// A role takes at most one of this many parts of the width, below its node and beside it.
+const PARTS_BELOW: f64 = 5.0;
+const PARTS_BESIDE: f64 = 4.0;
 /// Nodes are large in a wide panel whose lanes are at least `LARGE_PITCH` apart.
 const SMALL_RADIUS: f64 = 12.0;
 const LARGE_RADIUS: f64 = 17.0;
@@ -52,26 +55,91 @@ const BLOCKED_REACH: f64 = 0.8;
 /// The limits of the distances in a figure.
 struct Spacing {
     /// The smallest distance between lanes, in a compact panel and in any other.
-    pitch_min: (f64, f64),
-    natural_pitch: (f64, f64),
-    margin: (f64, f64),
-    inset: (f64, f64),
+    compact_pitch_min: f64,
+    pitch_min: f64,
+    natural_pitch: Limits,
+    margin: Limits,
+    inset: Limits,
+}
+
+struct Limits {
+    min: f64,
+    max: f64,
+}
+
+impl Limits {
+    fn clamp(&self, length: f64) -> f64 {
+        length.clamp(self.min, self.max)
+    }
 }
 
 /// Only messages have labels, which lie between the lanes.
 const TIGHT: Spacing = Spacing {
-    pitch_min: (24.0, 30.0),
-    natural_pitch: (PILL_PITCH, 56.0),
-    margin: (19.0, 26.0),
-    inset: (12.0, 20.0),
+    compact_pitch_min: 24.0,
+    pitch_min: 30.0,
+    natural_pitch: Limits { min: PILL_PITCH, max: 56.0 },
+    margin: Limits { min: 19.0, max: 26.0 },
+    inset: Limits { min: 12.0, max: 20.0 },
 };
 /// Each event has room for a label above or below it.
 const ROOMY: Spacing = Spacing {
-    pitch_min: (28.0, PILL_PITCH),
-    natural_pitch: (56.0, 120.0),
-    margin: (27.0, 58.0),
-    inset: (DOT_SHIFT_MAX, 56.0),
+    compact_pitch_min: 28.0,
+    pitch_min: PILL_PITCH,
+    natural_pitch: Limits { min: 56.0, max: 120.0 },
+    margin: Limits { min: 27.0, max: 58.0 },
+    inset: Limits { min: DOT_SHIFT_MAX, max: 56.0 },
 };
+
+/// The vertical distances of a figure.
+struct Heights {
+    /// The height without the axis.
+    total: f64,
+    /// The space for the intervals of the first lane, above its margin.
+    above: f64,
+    /// The space outside each outer lane.
+    margin: f64,
+    /// The distance between lanes.
+    pitch: f64,
+}
+
+impl Heights {
+    /// Fits the lanes into the height that the panel has left.
+    fn new(canvas: &Canvas<'_>, window: &Window<'_>, spacing: &Spacing) -> Self {
+        let lanes = &window.lanes;
+        let gaps = lanes.len().saturating_sub(1) as f64;
+        let margin_for = |pitch: f64| spacing.margin.clamp(MARGIN_PART * pitch);
+
+        // The intervals of an outer lane go outside it. Those of an inner lane widen every gap.
+        let extra = |lane: &&Lane| if lane.intervals.is_empty() { 0.0 } else { INTERVAL_HEIGHT };
+        let above = lanes.first().map_or(0.0, extra);
+        let below = lanes.last().map_or(0.0, extra);
+        let inner = match &lanes[..] {
+            [_, inner @ .., _] => inner.iter().map(extra).fold(0.0, f64::max),
+            _ => 0.0,
+        };
+        let remark = if window.is_partial { REMARK_HEIGHT } else { 0.0 };
+        let reserved = above + below + AXIS_HEIGHT + remark;
+
+        let is_low = canvas.is_compact || canvas.is_dense;
+        let min = if is_low { spacing.compact_pitch_min } else { spacing.pitch_min };
+        let mut natural = spacing.natural_pitch.clamp(NATURAL_HEIGHT / gaps);
+        if window.has_details() {
+            natural = natural.max(DETAILED_PITCH);
+        }
+        let heights =
+            [min, natural, PITCH_MAX].map(|pitch| (pitch + inner) * gaps + 2.0 * margin_for(pitch));
+
+        // The labels of an exchange between two nodes need the space between their lanes.
+        let height = if lanes.len() > 2 {
+            canvas.stretch(reserved, 1, heights)
+        } else {
+            canvas.share(reserved, 1, heights)
+        };
+        let margin = margin_for(height / (gaps + 2.0 * MARGIN_PART));
+        let pitch = if gaps > 0.0 { (height - 2.0 * margin) / gaps } else { height };
+        Self { total: height + above + below, above, margin, pitch }
+    }
+}
 
 pub(super) struct Layout<'a> {
     pub(super) window: &'a Window<'a>,
@@ -84,49 +152,35 @@ pub(super) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
+    /// Lays out the nodes and their roles in a column on the left, and the time axis in the rest.
     pub(super) fn new(canvas: &Canvas<'_>, window: &'a Window<'a>) -> Self {
-        let lanes = &window.lanes;
         let spacing = if window.is_annotated { ROOMY } else { TIGHT };
-        let within = |length: f64, (min, max)| length.clamp(min, max);
-        let gaps = lanes.len().saturating_sub(1) as f64;
-        let extra = |lane: &&Lane| INTERVAL_HEIGHT * f64::from(!lane.intervals.is_empty());
-        let [above, below] = [lanes.first(), lanes.last()].map(|it| it.map_or(0.0, extra));
-        let inner = lanes.iter().skip(1).rev().skip(1).map(extra).fold(0.0, f64::max);
-        let margin = |pitch: f64| within(MARGIN_PART * pitch, spacing.margin);
-        let is_low = canvas.is_compact || canvas.is_dense;
-        let min = if is_low { spacing.pitch_min.0 } else { spacing.pitch_min.1 };
-        let natural = within(NATURAL_HEIGHT / gaps, spacing.natural_pitch)
-            .max(DETAILED_PITCH * f64::from(window.has_details()));
-        let heights = [min, natural, PITCH_MAX].map(|it| (it + inner) * gaps + 2.0 * margin(it));
-        let reserved = above + below + AXIS_HEIGHT + REMARK_HEIGHT * f64::from(window.is_partial);
-        // The labels of an exchange between two nodes need the space between their lanes.
-        let height = if lanes.len() > 2 {
-            canvas.stretch(reserved, 1, heights)
-        } else {
-            canvas.share(reserved, 1, heights)
-        };
-        let margin = margin(height / (gaps + 2.0 * MARGIN_PART));
-        let pitch = if gaps > 0.0 { (height - 2.0 * margin) / gaps } else { height };
+        let Heights { total, above, margin, pitch } = Heights::new(canvas, window, &spacing);
 
         let is_large = canvas.width > WIDE_PANEL && pitch >= LARGE_PITCH;
         let radius = if is_large { LARGE_RADIUS } else { SMALL_RADIUS };
         let has_roles_below = margin.min(pitch - radius) >= radius + ROLE_LINE;
-        let role = lanes.iter().map(|it| canvas.measure(Pen::NOTE, &it.role)).fold(0.0, f64::max);
-        let names = if has_roles_below {
-            role.min(ROLE_WIDTH_MAX).min(canvas.width / 5.0).max(2.0 * radius)
+        let role_widths = window.lanes.iter().map(|lane| canvas.measure(Pen::NOTE, &lane.role));
+        let role_width = role_widths.fold(0.0, f64::max);
+        let column_width = if has_roles_below {
+            role_width.min(ROLE_WIDTH_MAX).min(canvas.width / PARTS_BELOW).max(2.0 * radius)
         } else {
-            role.min(canvas.width / 4.0) + 2.0 * radius
+            role_width.min(canvas.width / PARTS_BESIDE) + 2.0 * radius
         };
-        let left = names + NODE_GAP;
-        let bounds = area(left, canvas.y, canvas.width - left, height + above + below);
-        let inset = within(INSET_PART * bounds.width(), spacing.inset);
+
+        let left = column_width + NODE_GAP;
+        let bounds = area(left, canvas.y, canvas.width - left, total);
+        let inset = spacing.inset.clamp(INSET_PART * bounds.width());
         let open_end = (OPEN_END_PART * canvas.width).min(OPEN_END_MAX);
-        let end = if window.continues { open_end.max(inset) } else { inset };
-        let axis = window.axis(canvas.run.time, left + inset..bounds.right - end);
+        let end_inset = if window.continues { open_end.max(inset) } else { inset };
+        let axis = window.axis(canvas.run.time, left + inset..bounds.right - end_inset);
         let chart = LaneChart::horizontal(axis, bounds, bounds.top + above + margin, pitch);
-        let (dots, spans) = (Vec::new(), Vec::new());
-        let mut layout = Self { window, chart, radius, has_roles_below, dots, spans };
-        lanes.iter().enumerate().for_each(|(index, lane)| layout.place(index, lane));
+
+        let mut layout =
+            Self { window, chart, radius, has_roles_below, dots: Vec::new(), spans: Vec::new() };
+        for (index, lane) in window.lanes.iter().enumerate() {
+            layout.place(index, lane);
+        }
         layout
     }
 
