@@ -78,51 +78,30 @@ pub fn assert_matches(
 /// Pairs of a label and a value.
 type State = Vec<(String, String)>;
 
+/// Runs a scenario, and lists its script and its events.
 fn transcript(scenario: &Scenario) -> String {
-    let meta = scenario.setup.protocol.meta();
     let end = scenario.end.expect("the script should have an end time");
     let mut run = scenario.start();
     let mut record = Record::new(Detail::All);
     let mut states = vec![State::new(); run.world().processes().len()];
+    // The events that each node has shown since its state last changed.
     let mut shown: BTreeMap<Option<NodeId>, BTreeSet<String>> = BTreeMap::new();
     let mut repeats = 0;
     let mut output = format!("{}\n\n", script(scenario).trim_end());
+
     while run.has_work_before(end) {
         run.step(&mut record);
         for event in record.events.drain(..) {
-            let mut lines = vec![input(&event, meta)];
-            lines.extend(
-                event.rules.iter().map(|fired| format!("# {}", fired.text.render(ENGLISH))),
-            );
-            for (node, old) in (0..).map(NodeId::new).zip(&mut states) {
-                if old.is_empty() && event.location != Some(node) {
-                    continue; // The node has not started yet.
-                }
-                let new = state(run.world(), node);
-                let changes = changes(old, &new);
-                if !changes.is_empty() {
-                    let owner =
-                        if event.location == Some(node) { "" } else { &format!("({node}) ") };
-                    lines.push(format!("= {owner}{}", changes.join("; ")));
-                    shown.remove(&Some(node));
-                }
-                *old = new;
+            let changed = update_states(&mut states, &event, run.world());
+            for (node, _) in &changed {
+                shown.remove(&Some(*node));
             }
-            let is_short = lines.len() == 1;
-            lines.extend(outputs(&event, run.world()));
-            let text =
-                lines.join(if is_short && lines.len() == 2 { "  " } else { "\n             " });
+
+            let text = describe(&event, &changed, run.world());
             let is_action = matches!(event.kind, EventKind::Action(_));
             if is_action || shown.entry(event.location).or_default().insert(text.clone()) {
                 write_repeats(&mut output, std::mem::take(&mut repeats));
-                let node = event.location.map_or_else(|| "*".to_owned(), |node| node.to_string());
-                let tick = event.timestamp.tick;
-                _ = writeln!(
-                    output,
-                    "{:4}.{:03} {node} {text}",
-                    tick / MILLISECOND,
-                    tick % MILLISECOND
-                );
+                write_event(&mut output, &event, &text);
             } else {
                 repeats += 1;
             }
@@ -130,6 +109,47 @@ fn transcript(scenario: &Scenario) -> String {
     }
     write_repeats(&mut output, repeats);
     output
+}
+
+/// Replaces `states` with those after `event`. Returns each node that changed, and its changes.
+fn update_states(states: &mut [State], event: &Event, world: &World) -> Vec<(NodeId, String)> {
+    let mut changed = Vec::new();
+    for (node, old) in (0..).map(NodeId::new).zip(states) {
+        if old.is_empty() && event.location != Some(node) {
+            continue; // The node has not started yet.
+        }
+        let new = state(world, node);
+        let changes = changes(old, &new);
+        if !changes.is_empty() {
+            changed.push((node, changes.join("; ")));
+        }
+        *old = new;
+    }
+    changed
+}
+
+/// An event's input and its effects, one on each line. A lone output shares the input's line.
+fn describe(event: &Event, changed: &[(NodeId, String)], world: &World) -> String {
+    let mut lines = vec![input(event, world.setup().protocol.meta())];
+    lines.extend(event.rules.iter().map(|fired| format!("# {}", fired.text.render(ENGLISH))));
+    for (node, changes) in changed {
+        if event.location == Some(*node) {
+            lines.push(format!("= {changes}"));
+        } else {
+            lines.push(format!("= ({node}) {changes}"));
+        }
+    }
+
+    let outputs = outputs(event, world);
+    let is_one_line = lines.len() == 1 && outputs.len() == 1;
+    lines.extend(outputs);
+    lines.join(if is_one_line { "  " } else { "\n             " })
+}
+
+fn write_event(output: &mut String, event: &Event, text: &str) {
+    let node = event.location.map_or_else(|| "*".to_owned(), |node| node.to_string());
+    let tick = event.timestamp.tick;
+    _ = writeln!(output, "{:4}.{:03} {node} {text}", tick / MILLISECOND, tick % MILLISECOND);
 }
 
 fn write_repeats(output: &mut String, count: usize) {
