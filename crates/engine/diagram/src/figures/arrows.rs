@@ -1,5 +1,7 @@
 //! Draws messages: their lines, and as many of their labels as fit.
 
+use std::cmp::Reverse;
+
 use quorate_core::diagrams::{Arrow, Fate, Transit};
 use quorate_core::{CompactSort, Tick, Tone, tr};
 use quorate_simulator::MessageId;
@@ -304,40 +306,54 @@ impl Canvas<'_> {
         repeats: bool,
     ) -> Vec<&'t Arrow> {
         let mut labeled: Vec<&Route<'_>> = Vec::new();
-        // A message that is heading for a divider has too short a line for the shared label.
-        let is_cut_short = |Route { arrow: Arrow { transit, .. }, .. }: &Route<'_>| {
-            transit.fate == Fate::InFlight
-                && self.partition.as_ref().is_some_and(|it| it.blocks(transit))
-        };
-        let (short, mut all): (Vec<_>, Vec<_>) = routes.iter().partition(|it| is_cut_short(it));
-        all.extend(short);
-        let mut ordered = Vec::from_iter(all.iter().enumerate().map(|(index, &route)| {
-            let is_known = all[..index].iter().any(|it| it.arrow.name == route.arrow.name);
-            let is_singled_out = route.alias.is_some_and(|it| self.is_marked(it));
-            ((!is_singled_out && !self.is_arrow_marked(route.arrow), is_known), route)
-        }));
-        ordered.compact_sort_by_key(|it| it.0);
-        for (_, route) in ordered {
-            let is_repeat = labeled.iter().any(|it| {
-                is_alike(it.arrow, route.arrow)
-                    && (it.from.x - route.from.x).abs() < SHARED_LABEL_REACH
+        for route in self.labeling_order(routes) {
+            let is_repeat = labeled.iter().any(|other| {
+                is_alike(other.arrow, route.arrow)
+                    && (other.from.x - route.from.x).abs() < SHARED_LABEL_REACH
             });
+            if is_repeat && !repeats {
+                continue;
+            }
+
             // A highlighted message is never omitted, so its kind needs a label.
-            let fallback = || {
-                let is_named = labeled.iter().any(|it| it.arrow.name == route.arrow.name);
-                (!is_named && self.is_arrow_marked(route.arrow)).then(|| self.pill_near(route))?
-            };
-            if (repeats || !is_repeat)
-                && let Some(pill) = self.fit_pill(route, routes, max).or_else(fallback)
-            {
-                labeled.push(route);
-                self.draw_pill(route.arrow, &pill);
-                if let Some(alias) = route.alias {
-                    self.name(alias, pill.bounds, pill.outline(), &self.describe(route.arrow));
-                }
+            let mut pill = self.fit_pill(route, routes, max);
+            let is_named = labeled.iter().any(|other| other.arrow.name == route.arrow.name);
+            if pill.is_none() && !is_named && self.is_arrow_marked(route.arrow) {
+                pill = self.pill_near(route);
+            }
+            let Some(pill) = pill else { continue };
+
+            labeled.push(route);
+            self.draw_pill(route.arrow, &pill);
+            if let Some(alias) = route.alias {
+                self.name(alias, pill.bounds, pill.outline(), &self.describe(route.arrow));
             }
         }
-        labeled.iter().map(|it| it.arrow).collect()
+        labeled.iter().map(|route| route.arrow).collect()
+    }
+
+    /// Highlighted messages come first. Within both groups, the first message of each kind comes
+    /// before the others.
+    fn labeling_order<'r, 't>(&self, routes: &'r [Route<'t>]) -> Vec<&'r Route<'t>> {
+        // A message that is heading for a divider has too short a line for the shared label.
+        let is_cut_short = |route: &&Route<'_>| {
+            let transit = &route.arrow.transit;
+            transit.fate == Fate::InFlight
+                && self.partition.as_ref().is_some_and(|partition| partition.blocks(transit))
+        };
+        let (short, mut all): (Vec<_>, Vec<_>) = routes.iter().partition(is_cut_short);
+        all.extend(short);
+
+        let mut ranked = Vec::with_capacity(all.len());
+        for (index, &route) in all.iter().enumerate() {
+            let is_highlighted = route.alias.is_some_and(|alias| self.is_marked(alias))
+                || self.is_arrow_marked(route.arrow);
+            let is_first_of_kind =
+                all[..index].iter().all(|earlier| earlier.arrow.name != route.arrow.name);
+            ranked.push((Reverse((is_highlighted, is_first_of_kind)), route));
+        }
+        ranked.compact_sort_by_key(|(rank, _)| *rank);
+        ranked.into_iter().map(|(_, route)| route).collect()
     }
 
     /// Labels messages, and inserts their lines at index `layer` of the shapes. Omits a message if
