@@ -3,8 +3,10 @@
 //! The place of a label suggests how far its message got, so it stays on its sender's side of a
 //! partition. A message whose label finds no place keeps its marker and its entry in the key.
 
+use std::cmp::Reverse;
+
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{CompactSort, NodeSet, Tone, text, tr};
+use quorate_core::{CompactSort, NodeId, NodeSet, Tone, text, tr};
 
 use super::label::Label;
 use super::message::{MARKERS_MAX, Placed, Symbol};
@@ -79,21 +81,43 @@ pub(super) fn attach(placed: &mut Placed<'_>, diagram: &ClusterDiagram) {
     placed.pill = Some((label, area));
 }
 
-/// Labels the messages of a stopped picture, the most important first.
+/// The reasons to label a message before others, from the strongest to the weakest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Importance {
+    /// The message is selected, or it or one of its copies is highlighted.
+    is_marked: bool,
+    is_for_client: bool,
+    /// The sender or receiver is a client, or a subject of the highlights.
+    involves_subject: bool,
+    is_more_than_heartbeat: bool,
+}
+
+impl Importance {
+    fn new(placed: &Placed<'_>, highlights: &Highlights) -> Self {
+        let MessageVisual { id, tone, .. } = *placed.message;
+        let mut copies = placed.copies.iter().chain([&placed.message]);
+        let is_subject = |end: NodeId| end.is_client() || highlights.subjects.contains(end);
+        Self {
+            is_marked: highlights.selection == Selection::Message(id)
+                || copies.any(|copy| highlights.is_marked(&copy.element_name())),
+            is_for_client: id.to.is_client(),
+            involves_subject: is_subject(id.from) || is_subject(id.to),
+            is_more_than_heartbeat: tone != Tone::Heartbeat,
+        }
+    }
+}
+
+/// Labels the messages of a stopped picture, the most important first. A marked message needs a
+/// label unless an equal message has one. Of the others, only the first few get a label.
 pub(super) fn place_all(
     all: &mut [Placed<'_>],
     diagram: &ClusterDiagram,
     highlights: &Highlights,
     mut placement: Placement,
 ) {
-    let is_marked = |placed: &Placed<'_>| {
-        let mut messages = placed.copies.iter().chain([&placed.message]);
-        highlights.selection == Selection::Message(placed.message.id)
-            || messages.any(|it| highlights.is_marked(&it.element_name()))
-    };
+    // Position the symbols. Those of stopped messages cannot move out of a label's way.
     let is_lesson = !highlights.marks.is_empty() || diagram.options.staging.messages.is_some();
-    let mut order = Vec::new();
-    for (index, placed) in all.iter_mut().enumerate() {
+    for placed in &mut *all {
         let message = placed.message;
         if is_lesson && placed.symbol != Symbol::Cross && !message.is_waiting() {
             placed.at = message.at(share_of_link(message, diagram) * message.stop_fraction);
@@ -101,38 +125,36 @@ pub(super) fn place_all(
         if matches!(placed.symbol, Symbol::Cross | Symbol::Bars) {
             placement.block(symbol_area(placed.at).expanded(-MARGIN));
         }
-        let ends = [message.id.from, message.id.to];
-        let is_subject = ends.iter().any(|it| it.is_client() || highlights.subjects.contains(*it));
-        order.push((
-            !is_marked(placed),
-            !message.id.to.is_client(),
-            !is_subject,
-            message.tone == Tone::Heartbeat,
-            index,
-        ));
     }
-    order.compact_sort_by_key(|it| *it);
-    for (rank, (is_optional, .., index)) in order.into_iter().enumerate() {
+
+    let mut order: Vec<_> =
+        all.iter().map(|placed| Importance::new(placed, highlights)).enumerate().collect();
+    order.compact_sort_by_key(|(_, importance)| Reverse(*importance));
+    for (rank, (index, importance)) in order.into_iter().enumerate() {
         let message = all[index].message;
-        let copies = all.iter().filter(|it| {
-            (&it.message.label, &it.message.fields, it.message.delivery)
-                == (&message.label, &message.fields, message.delivery)
-        });
-        let is_repeated = copies.clone().any(|it| it.pill.is_some());
+        let equals = all.iter().filter(|other| has_same_label(other.message, message));
+        let is_labeled_elsewhere = equals.clone().any(|other| other.pill.is_some());
+        let is_required = importance.is_marked && !is_labeled_elsewhere;
+
         // One label stands for all copies of a large broadcast.
-        let count = copies.filter(|it| it.message.id.from == message.id.from).count();
-        let count = if count > MARKERS_MAX { count } else { 1 };
-        let is_required = !is_optional && !is_repeated;
+        let copy_count = equals.filter(|other| other.message.id.from == message.id.from).count();
+        let is_large_broadcast = copy_count > MARKERS_MAX;
+
         let placed = &mut all[index];
-        if count > 1 && is_repeated {
+        if is_large_broadcast && is_labeled_elsewhere {
             placed.symbol = Symbol::Arrowhead;
             placed.shares_label = true;
-        } else if is_required || rank < MARKERS_MAX && placed.symbol != Symbol::Dot {
+        } else if is_required || (rank < MARKERS_MAX && placed.symbol != Symbol::Dot) {
+            let count = if is_large_broadcast { copy_count } else { 1 };
             place(placed, count, is_required, diagram, &mut placement);
         } else if placed.symbol == Symbol::Marker {
             step_aside(placed, &mut placement);
         }
     }
+}
+
+fn has_same_label(one: &MessageVisual, other: &MessageVisual) -> bool {
+    one.label == other.label && one.fields == other.fields && one.delivery == other.delivery
 }
 
 /// A lesson spreads the messages of a link evenly, in the order of their arrival.
