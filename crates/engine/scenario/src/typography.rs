@@ -86,43 +86,58 @@ fn is_long_form_syntax(statement: &str, at: usize) -> bool {
         && !rest[1..].starts_with(|first: char| first.is_ascii_alphanumeric())
 }
 
-/// Strips trailing punctuation and prose from single-line input. If the input has no `end`
-/// statement, only punctuation is stripped, because trailing words could be part of the scenario.
-pub(crate) fn strip_trailing(text: &str) -> Line<'_> {
+/// Splits single-line input at the first character that cannot be part of a link. An annotation or
+/// a comment may contain any character, and a comment lasts until the end of the line.
+fn split_after_link(text: &str) -> (&str, &str) {
     let is_link_character = |character: char| {
         character.is_ascii_alphanumeric() || "._-~#".contains(character) || is_blank(character)
     };
     let mut start = 0;
-    let mut cutoff = text.len();
     for statement in text.split_inclusive('~') {
-        let is_invalid = |(at, character): &(usize, char)| {
-            !is_link_character(*character) && !is_long_form_syntax(statement, *at)
-        };
-        let invalid = statement.char_indices().find(is_invalid).map(|(at, _)| at);
-        let invalid = invalid.filter(|_| !is_annotation(statement));
-        let comment = statement.find('#').unwrap_or(statement.len());
-        if let Some(invalid) = invalid.filter(|invalid| *invalid < comment) {
-            cutoff = start + invalid;
-            break;
+        let comment = statement.find('#');
+        let code = &statement[..comment.unwrap_or(statement.len())];
+        let invalid = code.char_indices().find(|&(at, character)| {
+            !is_link_character(character) && !is_long_form_syntax(statement, at)
+        });
+        if let Some((at, _)) = invalid
+            && !is_annotation(statement)
+        {
+            return text.split_at(start + at);
         }
-        if comment < statement.len() {
+        if comment.is_some() {
             break;
         }
         start += statement.len();
     }
-    let whole = text;
-    let (text, rest) = text.split_at(cutoff);
+    (text, "")
+}
+
+/// Strips trailing punctuation and prose from single-line input. If the input has no `end`
+/// statement, only punctuation is stripped, because trailing words could be part of the scenario.
+pub(crate) fn strip_trailing(text: &str) -> Line<'_> {
+    let (mut link, rest) = split_after_link(text);
+
     // Strip Markdown emphasis. Only an annotation can end in an underscore.
-    let last = text.rsplit('~').next().unwrap_or_default();
-    let text = if is_annotation(last) { text } else { text.trim_end_matches('_') };
+    let last_statement = link.rsplit('~').next().unwrap_or_default();
+    if !is_annotation(last_statement) {
+        link = link.trim_end_matches('_');
+    }
+
     let is_separator =
         |character: char| is_blank(character) || character == '.' || character == '~';
-    let statements = text.trim_end_matches(is_separator);
-    let has_end = statements.rsplit(is_separator).next() == Some("end");
-    if !has_end && rest.contains(char::is_alphanumeric) && !rest.starts_with("](") {
-        return Line { text: whole, is_truncated: false };
+    let statements = link.trim_end_matches(is_separator);
+    let last_word = statements.rsplit(is_separator).next();
+    if last_word == Some("end") {
+        return Line { text: link, is_truncated: false };
     }
-    let dots = text.get(statements.len()..).unwrap_or_default();
-    let has_truncation_mark = dots.contains('~') || dots.contains("..") || rest.contains('…');
-    Line { text, is_truncated: !has_end && has_truncation_mark }
+
+    let is_markdown_target = rest.starts_with("](");
+    if rest.contains(char::is_alphanumeric) && !is_markdown_target {
+        return Line { text, is_truncated: false };
+    }
+
+    // A truncated link ends in an ellipsis, or in the separator before a missing statement.
+    let separators = &link[statements.len()..];
+    let is_truncated = separators.contains('~') || separators.contains("..") || rest.contains('…');
+    Line { text: link, is_truncated }
 }
