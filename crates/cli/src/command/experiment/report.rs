@@ -77,58 +77,76 @@ fn print_table(columns: &[Column], rows: &[Row], language: Language, out: &mut O
     let Some(first) = rows.first() else { return };
     let text = |row: &Row, index: usize| row[index].format(columns[index].decimals);
     let label = |index: usize| columns[index].label.as_str(language);
-    let matching_columns = |test: &dyn Fn(&Column) -> bool| -> Vec<usize> {
-        (0..columns.len()).filter(|it| first[*it] != Cell::Absent && test(&columns[*it])).collect()
-    };
-    let comparison_column = |origin, index: usize| {
-        matching_columns(&|it| {
-            it.origin == Some(origin) && it.compares_with == Some(columns[index].id)
-        })
-        .pop()
-    };
-    // If a key column has the same value in every row, print that value once above the table. Keep
-    // at least one key column in the table.
-    let (mut constant_columns, mut visible_columns): (Vec<_>, Vec<_>) =
-        matching_columns(&|it| it.origin.is_none())
-            .into_iter()
-            .partition(|index| rows.iter().all(|row| row[*index] == first[*index]));
-    if visible_columns.is_empty() {
-        visible_columns.extend(constant_columns.pop());
+    let TableColumns { constants, visible, key_count } = TableColumns::new(columns, rows);
+
+    if !constants.is_empty() {
+        let colon = tr!(language, ": ");
+        let values =
+            constants.iter().map(|&index| format!("{}{colon}{}", label(index), text(first, index)));
+        out.paragraph(style::PLAIN, &Vec::from_iter(values).join(" · "));
     }
-    let colon = tr!(language, ": ");
-    let constant_labels =
-        constant_columns.iter().map(|it| format!("{}{colon}{}", label(*it), text(first, *it)));
-    if !constant_columns.is_empty() {
-        out.paragraph(style::PLAIN, &Vec::from_iter(constant_labels).join(" · "));
-    }
-    let key_columns = visible_columns.len();
-    for measured in matching_columns(&|it| it.origin == Some(Origin::Measured)) {
-        visible_columns
-            .extend([measured].into_iter().chain(comparison_column(Origin::Formula, measured)));
-    }
-    let header = |index: &usize| match columns[*index].origin {
+
+    let headers = visible.iter().map(|&index| match columns[index].origin {
         Some(Origin::Formula) => tr!(language, "Formula").to_owned(),
-        _ => label(*index).to_owned(),
-    };
-    let mut table = Table {
-        headers: visible_columns.iter().map(header).collect(),
-        key_columns,
-        rows: Vec::new(),
-    };
+        _ => label(index).to_owned(),
+    });
+    let mut table = Table { headers: headers.collect(), key_columns: key_count, rows: Vec::new() };
     for row in rows {
-        table
-            .rows
-            .push((style::PLAIN, visible_columns.iter().map(|index| text(row, *index)).collect()));
-        let published =
-            visible_columns.iter().map(|index| comparison_column(Origin::Published, *index));
-        let mut cells: Vec<String> =
-            published.map(|it| it.map(|it| text(row, it)).unwrap_or_default()).collect();
-        if cells.iter().any(|cell| !cell.is_empty()) {
-            cells[0] = tr!(language, "  published").to_owned();
-            table.rows.push((style::DIM, cells));
+        table.rows.push((style::PLAIN, visible.iter().map(|&index| text(row, index)).collect()));
+
+        let published_text = |&index: &usize| {
+            let published = comparison(columns, first, index, Origin::Published);
+            published.map(|column| text(row, column)).unwrap_or_default()
+        };
+        let mut published: Vec<String> = visible.iter().map(published_text).collect();
+        if published.iter().any(|cell| !cell.is_empty()) {
+            published[0] = tr!(language, "  published").to_owned();
+            table.rows.push((style::DIM, published));
         }
     }
     table.print(out);
+}
+
+/// The indices of the columns to print.
+struct TableColumns {
+    /// The key columns that have one value in all rows, which is printed once above the table.
+    constants: Vec<usize>,
+    /// The other key columns, and then each measurement with its formula.
+    visible: Vec<usize>,
+    /// The number of key columns in `visible`.
+    key_count: usize,
+}
+
+impl TableColumns {
+    /// `rows` must not be empty.
+    fn new(columns: &[Column], rows: &[Row]) -> Self {
+        let first = &rows[0];
+        let present = (0..columns.len()).filter(|&index| first[index] != Cell::Absent);
+
+        let keys = present.clone().filter(|&index| columns[index].origin.is_none());
+        let (mut constants, mut visible): (Vec<_>, Vec<_>) =
+            keys.partition(|&index| rows.iter().all(|row| row[index] == first[index]));
+        // Keep at least one key column in the table.
+        if visible.is_empty() {
+            visible.extend(constants.pop());
+        }
+        let key_count = visible.len();
+
+        for index in present.filter(|&index| columns[index].origin == Some(Origin::Measured)) {
+            visible.push(index);
+            visible.extend(comparison(columns, first, index, Origin::Formula));
+        }
+        Self { constants, visible, key_count }
+    }
+}
+
+/// The column of `row` that has the value from `origin` to compare with the column `measured`.
+fn comparison(columns: &[Column], row: &Row, measured: usize, origin: Origin) -> Option<usize> {
+    columns.iter().zip(row).rposition(|(column, cell)| {
+        *cell != Cell::Absent
+            && column.origin == Some(origin)
+            && column.compares_with == Some(columns[measured].id)
+    })
 }
 
 #[derive(Serialize)]
