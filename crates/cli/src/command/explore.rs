@@ -9,7 +9,7 @@ use quorate_core::{
     Argument, Bugs, Language, Meta, Parameters, Property, PropertyKind, Tick, phrase, text, tr,
 };
 use quorate_model_checker::{
-    Bound, Conclusion, Exploration, Limits, Move, Replay, Search, StateSpace,
+    Bound, Conclusion, Counterexample, Exploration, Limits, Move, Replay, Search, StateSpace,
     Status as SearchStatus,
 };
 use quorate_random_testing::PropertyViolation;
@@ -469,45 +469,28 @@ const fn bound_id(bound: Bound) -> &'static str {
 
 fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) -> ExploreReport {
     let progress = exploration.progress();
-    let verdicts = exploration.results().map(|it| (it.property.id, it.status.id())).collect();
-    let conclusions = exploration.conclusions().map(|(property, it)| (property.id, it.id()));
-    let first_break = exploration.first_violation().map(|found| FirstViolation {
-        property: found.property,
-        reason: found.text.map(|it| it.render(Language::English)),
-        replay_caveat: found
-            .replay
-            .as_ref()
-            .and_then(Replay::caveat)
-            .map(|it| it.render(Language::English)),
-        steps: found.steps(),
-        link: scenario.zip(found.replay.as_ref()).and_then(|(scenario, replay)| {
-            let properties = exploration.verdicts().iter();
-            let mut positions = properties.map(|verdict| verdict.property.id);
-            let property = positions.position(|id| id == found.property).unwrap_or_default();
-            counterexample_link(scenario, replay, property)
-        }),
-        turns: found
-            .replay
-            .iter()
-            .flat_map(|it| &it.iteration_boundaries)
-            .map(|iteration| iteration.tick)
-            .collect(),
-    });
+    let statuses = || exploration.results().map(|verdict| (verdict.property.id, verdict.status));
+    let conclusions =
+        exploration.conclusions().map(|(property, conclusion)| (property.id, conclusion.id()));
     let scope = exploration.scope();
-    let not_checked = exploration.not_checked().map(|(id, it)| (id, it.render(Language::English)));
+    let not_checked =
+        exploration.not_checked().map(|(id, reason)| (id, reason.render(Language::English)));
+
     ExploreReport {
         generated: progress.generated,
         distinct: progress.distinct,
         depth: progress.depth,
         complete: exploration.status() == SearchStatus::Complete,
         seconds,
-        verdicts: ByProperty(verdicts),
+        verdicts: ByProperty(statuses().map(|(id, status)| (id, status.id())).collect()),
         conclusions: ByProperty(conclusions.collect()),
         success_case: exploration.success_case().map(|case| SuccessCase {
             description: case.description.as_str(Language::English),
             reached: case.is_reached,
         }),
-        first_break,
+        first_break: exploration
+            .first_violation()
+            .map(|found| violation_report(found, exploration, scenario)),
         missed: progress.collision_probability(),
         bytes: progress.bytes,
         bound: match exploration.status() {
@@ -515,14 +498,35 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
             SearchStatus::Running | SearchStatus::Complete | SearchStatus::Violated => None,
         },
         not_checked: ByProperty(not_checked.collect()),
-        not_applicable: ByProperty::not_applicable(
-            exploration.results().map(|it| (it.property.id, it.status)),
-        ),
+        not_applicable: ByProperty::not_applicable(statuses()),
         warnings: scenario
-            .map(|it| CodeWarnings::new(it.setup.protocol, Host::ModelChecker))
+            .map(|scenario| CodeWarnings::new(scenario.setup.protocol, Host::ModelChecker))
             .unwrap_or_default(),
         bounds: ByProperty(scope.bounds.iter().map(|(item, value)| (item.id, *value)).collect()),
         unmodeled: scope.unmodeled.iter().map(|item| item.id).collect(),
+    }
+}
+
+/// Describes a counterexample. It has a link only if a scenario can replay it.
+fn violation_report(
+    found: &Counterexample,
+    exploration: &Exploration,
+    scenario: Option<&Scenario>,
+) -> FirstViolation {
+    let replay = found.replay.as_ref();
+    let link = scenario.zip(replay).and_then(|(scenario, replay)| {
+        let mut verdicts = exploration.verdicts().iter();
+        let property = verdicts.position(|verdict| verdict.property.id == found.property);
+        counterexample_link(scenario, replay, property.unwrap_or_default())
+    });
+    let iterations = replay.into_iter().flat_map(|replay| &replay.iteration_boundaries);
+    FirstViolation {
+        property: found.property,
+        reason: found.text.map(|text| text.render(Language::English)),
+        replay_caveat: replay.and_then(Replay::caveat).map(|text| text.render(Language::English)),
+        steps: found.steps(),
+        link,
+        turns: iterations.map(|iteration| iteration.tick).collect(),
     }
 }
 
