@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use quorate_core::meta::{Computed, InputInfo, InputKind, Receiver};
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_core::{AdminCommand, NodeId, PooledString, Text, text};
+use quorate_core::{AdminCommand, NodeId, PooledString, Text, Tick, text};
 
 use crate::action::{Action, ScheduledAction};
 use crate::faults::{inject_repeatedly, schedule_action};
@@ -13,6 +13,9 @@ use crate::setup::Setup;
 
 /// The share of random runs that use a given command. Leaving some out lets the others interact.
 const COMMAND_PERCENT: u64 = 65;
+/// The limits of the mean interval between two commands of one kind.
+const COMMAND_INTERVAL_MIN: Tick = 150 * MILLISECOND;
+const COMMAND_INTERVAL_MAX: Tick = 3 * SECOND;
 /// The share of random runs that draw a given initial value.
 const INITIAL_VALUE_PERCENT: u64 = 50;
 
@@ -129,37 +132,62 @@ impl Setup {
     /// commands. The separate stream keeps the faults that each seed had without them.
     pub(crate) fn draw_inputs(&mut self, actions: &mut Vec<ScheduledAction>) {
         let mut rng = RandomStream::new(self.seed, StreamId::Inputs);
+        self.draw_initial_values(&mut rng);
+        self.draw_commands(actions, &mut rng);
+    }
+
+    /// Draws the values of some inputs. An input keeps its defaults if the result is invalid.
+    fn draw_initial_values(&mut self, rng: &mut RandomStream) {
         for (index, input) in self.protocol.initial_values().iter().enumerate() {
             let is_free = input.is_randomized && self.parameters.initial.get(index).is_empty();
-            if is_free && rng.chance(INITIAL_VALUE_PERCENT) {
-                let mut values = self.initial_values(index);
-                // The size of a set, such as the number of traitors, is often an assumption.
-                rng.shuffle(&mut values);
-                if !matches!(input.kind, InputKind::Member) {
-                    values.iter_mut().for_each(|it| *it = self.draw_value(input, *it, &mut rng));
+            if !is_free || !rng.chance(INITIAL_VALUE_PERCENT) {
+                continue;
+            }
+
+            // The size of a set, such as the number of traitors, is often an assumption. So the
+            // members of a set are only shuffled.
+            let mut values = self.initial_values(index);
+            rng.shuffle(&mut values);
+            if !matches!(input.kind, InputKind::Member) {
+                for value in &mut values {
+                    *value = self.draw_value(input, *value, rng);
                 }
-                let mut drawn = *self;
-                drawn.parameters.initial.set(index, &values);
-                *self = Some(drawn.with_fitted_initial_values())
-                    .filter(|it| it.initial_values_error().is_none())
-                    .unwrap_or(*self);
+            }
+
+            let mut drawn = *self;
+            drawn.parameters.initial.set(index, &values);
+            let drawn = drawn.with_fitted_initial_values();
+            if drawn.initial_values_error().is_none() {
+                *self = drawn;
             }
         }
+    }
+
+    /// Schedules some of the safe commands at random intervals, and skips any that is invalid.
+    fn draw_commands(&self, actions: &mut Vec<ScheduledAction>, rng: &mut RandomStream) {
         for (kind, info) in (0..).zip(self.protocol.meta().admin_commands) {
-            let Some(form) = info.form.filter(|_| !info.is_unsafe) else { continue };
-            let mean = rng.log_uniform(150 * MILLISECOND, 3 * SECOND);
-            let mean = rng.chance(COMMAND_PERCENT).then_some(mean);
-            inject_repeatedly(mean, &mut rng, &mut |rng, time| {
+            let Some(form) = info.form else { continue };
+            if info.is_unsafe {
+                continue;
+            }
+            let mean_interval = rng.log_uniform(COMMAND_INTERVAL_MIN, COMMAND_INTERVAL_MAX);
+            if !rng.chance(COMMAND_PERCENT) {
+                continue;
+            }
+
+            inject_repeatedly(Some(mean_interval), rng, &mut |rng, time| {
                 let node = match form.receiver {
                     Receiver::Any(_) => rng.node(self.nodes),
                     Receiver::Only(node) => node,
                 };
-                let peer = rng.index(usize::from(self.nodes).saturating_sub(1));
-                let subject = form.peer.map(|_| node.peers(self.nodes.into()).nth(peer));
-                let mut command = AdminCommand::new(kind, subject.map(|it| it.unwrap_or(node)));
+                // A peer is drawn even if the command has none. Later draws depend on that.
+                let peer_index = rng.index(usize::from(self.nodes).saturating_sub(1));
+                let peer = node.peers(self.nodes.into()).nth(peer_index).unwrap_or(node);
+                let mut command = AdminCommand::new(kind, form.peer.map(|_| peer));
                 for (value, input) in command.values.iter_mut().zip(form.arguments) {
                     *value = self.draw_value(input, self.input_default(input, node), rng);
                 }
+
                 if node.index() < self.nodes.into() && self.command_error(node, command).is_none() {
                     schedule_action(actions, time, Action::AdminCommand { node, command });
                 }
