@@ -131,38 +131,52 @@ pub(crate) fn marks_among(
     let mut badges = Vec::new();
     for (number, highlight) in (1_usize..).zip(highlights) {
         let number = number.to_string();
-        let named = elements.iter().filter(|it| highlight.includes(&it.id));
-        let mut parts = join(join(named.map(|it| (it.area, it.outline)).collect()));
-        let is_line = |form| matches!(form, Outline::Line(..));
-        // A wildcard can match both a column and its cells, which need only one mark.
-        let boxes: Vec<_> = parts.iter().filter(|it| it.1 == Outline::Box).map(|it| it.0).collect();
-        parts.retain(|(area, form)| {
-            let fills = |it: &Area| {
-                area.contains(it) && 2.0 * it.width() * it.height() > area.width() * area.height()
-            };
-            *form != Outline::Tint || !boxes.iter().any(fills)
-        });
-        parts.compact_sort_by_key(|it| is_line(it.1));
-        for (index, (area, form)) in parts.into_iter().enumerate() {
+        let parts = marked_parts(elements, highlight);
+        for &(area, form) in &parts {
             layer.push(
                 Shape::group("mark").set("data-mark", &number).with(outline(area, form, texts)),
             );
-            // Repeated numbers would look like content.
-            if index == 0 {
-                let rivals = elements.iter().filter(|it| {
-                    it.outline == Outline::Box
-                        && !it.area.overlaps(&area.expanded(-1.0))
-                        && !highlight.includes(&it.id)
-                        && highlights.iter().any(|other| other.includes(&it.id))
-                });
-                let rivals: Vec<_> = rivals.map(|it| it.area).collect();
-                let bounds = place_badge(area, form, &placement, texts, &rivals);
-                (0..BADGE_WEIGHT).for_each(|_| placement.block(bounds));
-                badges.push(badge(&number).at(bounds.center()));
-            }
         }
+
+        // Only the first part gets the number, because repeated numbers would look like content.
+        let Some(&(area, form)) = parts.first() else { continue };
+        let is_rival = |element: &&Element| {
+            element.outline == Outline::Box
+                && !element.area.overlaps(&area.expanded(-1.0))
+                && !highlight.includes(&element.id)
+                && highlights.iter().any(|other| other.includes(&element.id))
+        };
+        let rivals: Vec<_> = elements.iter().filter(is_rival).map(|rival| rival.area).collect();
+        let bounds = place_badge(area, form, &placement, texts, &rivals);
+        for _ in 0..BADGE_WEIGHT {
+            placement.block(bounds);
+        }
+        badges.push(badge(&number).at(bounds.center()));
     }
     layer.with_all(badges)
+}
+
+/// The areas to outline for a highlight. Neighbors share an outline, and lines come last.
+fn marked_parts(elements: &[Element], highlight: &Highlight) -> Vec<(Area, Outline)> {
+    let named = elements.iter().filter(|element| highlight.includes(&element.id));
+    // The second pass joins the rows or columns that the first one formed.
+    let mut parts = join(join(named.map(|element| (element.area, element.outline)).collect()));
+
+    // A wildcard can match both a column and its cells, which need only one mark. So a tint is
+    // dropped if a box fills more than half of it.
+    let boxes = parts.iter().filter(|(_, form)| *form == Outline::Box);
+    let boxes: Vec<_> = boxes.map(|(area, _)| *area).collect();
+    parts.retain(|(area, form)| {
+        let fills = |inner: &Area| {
+            area.contains(inner)
+                && 2.0 * inner.width() * inner.height() > area.width() * area.height()
+        };
+        let is_redundant = *form == Outline::Tint && boxes.iter().any(fills);
+        !is_redundant
+    });
+
+    parts.compact_sort_by_key(|(_, form)| matches!(form, Outline::Line(..)));
+    parts
 }
 
 /// Joins neighboring boxes of a row or column. A second pass joins the rows of a block.
