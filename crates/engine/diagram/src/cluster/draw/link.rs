@@ -2,7 +2,7 @@
 //! nodes.
 
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{Argument, phrase, text};
+use quorate_core::{Argument, Text, phrase, text};
 
 use super::label::Label;
 use super::{Highlights, Selection};
@@ -18,6 +18,13 @@ use crate::graphics::shape::{Shape, rotated};
 
 /// With more nodes, a mesh of idle links hides the messages.
 const IDLE_MESH_NODES_MAX: usize = 8;
+/// With more nodes, links cross, and a label could belong to either.
+const UNCROSSED_NODES_MAX: usize = 3;
+const LABEL_PADDING: Size = Size::new(8.0, 2.0);
+/// The distance between a link and the edge of its label.
+const LABEL_GAP: f64 = 12.0;
+/// The places for a label that does not fit beside the link's icon, as fractions of the link.
+const LABEL_STOPS: [f64; 3] = [0.5, 0.35, 0.65];
 /// An arrow that runs into a bar. Its shaft keeps it from resembling a cross at any angle.
 pub(super) const ONE_WAY_CUT: &str = "M-11 0H5L-1-2.5V2.5L5 0M10-6V6";
 
@@ -53,50 +60,65 @@ pub(super) fn link_labels(
     placement: &mut Placement,
 ) -> Vec<Shape> {
     // A label hides the lines below it, but not the marks and messages above it.
-    for link in
-        diagram.links.iter().filter(|it| highlights.is_static && is_used(it, diagram, highlights))
-    {
-        placement.avoid(&[link.start, link.end]);
+    for link in &diagram.links {
+        if highlights.is_static && is_used(link, diagram, highlights) {
+            placement.avoid(&[link.start, link.end]);
+        }
     }
-    let is_lesson = !diagram.options.staging.panels.is_empty();
-    let shapes = diagram.links.iter().filter_map(|link| {
-        let text = match (link.state, link.delay) {
-            // With more than three nodes, links cross, and the label could belong to either.
-            (LinkState::Cut, _) if is_lesson && diagram.nodes.len() > 3 => {
-                text!("{from}–{to} cut", from = link.from, to = link.to)
-            }
-            (LinkState::Cut, _) if is_lesson => text!("cut link"),
-            (LinkState::CutOneWay, _) if is_lesson => {
-                text!("{from} cannot reach {to}", from = link.from, to = link.to)
-            }
-            (LinkState::Lossy, _) if is_lesson => text!("lossy link"),
-            (_, None) => return None,
-            _ if is_hidden(link, diagram, highlights) => return None,
-            (_, Some((min, max))) if min == max => {
-                text!("delay {delay}", delay = Argument::Duration(min))
-            }
-            (_, Some((min, max))) => {
-                phrase!("delay {min}–{max}", min, max).with([min, max].map(Argument::Duration))
-            }
-        };
+
+    let mut shapes = Vec::new();
+    for link in &diagram.links {
+        let Some(text) = label_text(link, diagram, highlights) else { continue };
         let label = Label::text("remark", Font::LABEL_BOLD, &text.render(diagram.options.language))
-            .boxed("link-label", Size::new(8.0, 2.0));
-        // The label is beside the line, so that neither the line nor its mark covers it.
-        let side = link.start.direction(link.end).right();
-        let offset = (side.dot(Point::new(label.size.width, 0.0)).abs()
-            + side.dot(Point::new(0.0, label.size.height)).abs())
-            / 2.0
-            + 12.0;
-        let places = std::iter::once(link.icon_position)
-            .chain([0.5, 0.35, 0.65].map(|fraction| link.start.lerp(link.end, fraction)))
-            .flat_map(|at| [offset, -offset].map(|it| at.translated(side, it)));
-        let places: Vec<_> =
-            places.filter(|it| placement.bounds.contains(&Area::around(*it, label.size))).collect();
-        let area = placement.best(&places, label.size, 0.0)?;
+            .boxed("link-label", LABEL_PADDING);
+        let Some(area) = label_area(link, label.size, placement) else { continue };
         placement.block(area);
-        Some(label.centered_in(area, Point::default()))
-    });
-    shapes.collect()
+        shapes.push(label.centered_in(area, Point::default()));
+    }
+    shapes
+}
+
+/// A link's fault, which only a lesson spells out, or else its own delay.
+fn label_text(
+    link: &LinkVisual,
+    diagram: &ClusterDiagram,
+    highlights: &Highlights,
+) -> Option<Text> {
+    let is_lesson = !diagram.options.staging.panels.is_empty();
+    Some(match (link.state, link.delay) {
+        (LinkState::Cut, _) if is_lesson && diagram.nodes.len() > UNCROSSED_NODES_MAX => {
+            text!("{from}–{to} cut", from = link.from, to = link.to)
+        }
+        (LinkState::Cut, _) if is_lesson => text!("cut link"),
+        (LinkState::CutOneWay, _) if is_lesson => {
+            text!("{from} cannot reach {to}", from = link.from, to = link.to)
+        }
+        (LinkState::Lossy, _) if is_lesson => text!("lossy link"),
+        (_, None) => return None,
+        _ if is_hidden(link, diagram, highlights) => return None,
+        (_, Some((min, max))) if min == max => {
+            text!("delay {delay}", delay = Argument::Duration(min))
+        }
+        (_, Some((min, max))) => {
+            phrase!("delay {min}–{max}", min, max).with([min, max].map(Argument::Duration))
+        }
+    })
+}
+
+/// A free place on either side of a link, where neither the line nor its mark covers the label.
+fn label_area(link: &LinkVisual, size: Size, placement: &Placement) -> Option<Area> {
+    let side = link.start.direction(link.end).right();
+    let extent_across_link =
+        side.dot(Point::new(size.width, 0.0)).abs() + side.dot(Point::new(0.0, size.height)).abs();
+    let offset = extent_across_link / 2.0 + LABEL_GAP;
+
+    let stops = LABEL_STOPS.map(|fraction| link.start.lerp(link.end, fraction));
+    let places: Vec<_> = std::iter::once(link.icon_position)
+        .chain(stops)
+        .flat_map(|at| [at.translated(side, offset), at.translated(side, -offset)])
+        .filter(|center| placement.bounds.contains(&Area::around(*center, size)))
+        .collect();
+    placement.best(&places, size, 0.0)
 }
 
 /// The arrow to the successor that a node believes in, unless a wall lies between them.
