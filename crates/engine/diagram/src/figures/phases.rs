@@ -17,6 +17,18 @@ const NAME: Pen = Pen::bold(13.0).start();
 const MARGINS: f64 = 34.0;
 /// The part of its width that a note needs in two lines.
 const WRAPPED_NOTE: f64 = 0.6;
+/// The smallest, natural and largest heights of a column of milestones, and the space below it.
+const COLUMN_HEIGHTS: [f64; 3] = [96.0, 300.0, 480.0];
+const COLUMN_MARGIN: f64 = 8.0;
+/// The smallest, natural and largest distances between milestones.
+const MILESTONE_PITCH_MIN: f64 = 48.0;
+const MILESTONE_PITCHES: [f64; 3] = [MILESTONE_PITCH_MIN, 76.0, 98.0];
+/// The gap between two milestones, and the length of the arrow in it.
+const MILESTONE_GAP: f64 = 14.0;
+const ARROW_LENGTH: f64 = 12.0;
+/// The height of the count of omitted milestones, and the distance from its top to its text.
+const OMISSION_HEIGHT: f64 = 22.0;
+const OMISSION_OFFSET: f64 = 8.0;
 
 fn stage_width(canvas: &Canvas<'_>, stage: &Stage, note_share: f64) -> f64 {
     let note = canvas.measure(Pen::NOTE, &stage.note);
@@ -102,58 +114,79 @@ fn draw_stage(canvas: &mut Canvas<'_>, stage: &Stage, bounds: Area, notch: f64) 
 
 /// Draws the latest milestones, and any highlighted ones, between `left` and the right edge.
 pub(super) fn draw_vertical(canvas: &mut Canvas<'_>, milestones: &[Milestone], left: f64) {
-    const GAP: f64 = 14.0;
-    if milestones.len() <= CHAIN_MAX && milestones.iter().any(|it| !it.tile.symbol.is_empty()) {
+    let has_symbols = milestones.iter().any(|milestone| !milestone.tile.symbol.is_empty());
+    if has_symbols && milestones.len() <= CHAIN_MAX {
         return draw_chain(canvas, milestones, left);
     }
-    let fitting = (canvas.share(8.0, 1, [96.0, 300.0, 480.0]) / 48.0) as usize;
+    let width = canvas.width - left;
+
+    // Omit the oldest milestones that are not highlighted, until the rest fit.
+    let fitting = (canvas.share(COLUMN_MARGIN, 1, COLUMN_HEIGHTS) / MILESTONE_PITCH_MIN) as usize;
     let mut shown: Vec<_> = milestones.iter().collect();
     while shown.len() > fitting
-        && let Some(index) = shown.iter().position(|it| !canvas.is_marked(&it.id))
+        && let Some(index) = shown.iter().position(|milestone| !canvas.is_marked(&milestone.id))
     {
         shown.remove(index);
     }
-    let width = canvas.width - left;
     if let count @ 1.. = milestones.len() - shown.len() {
         let text = tr!(canvas.run, "{count} row not shown" | "{count} rows not shown");
-        canvas.text(Pen::NOTE.start(), Point::new(left, canvas.y + 8.0), width, &text);
-        canvas.y += 22.0;
+        canvas.text(Pen::NOTE.start(), Point::new(left, canvas.y + OMISSION_OFFSET), width, &text);
+        canvas.y += OMISSION_HEIGHT;
     }
-    let is_reason = |it: &Milestone| it.tile.look == Look::Bare;
-    let pitch = canvas.share(-GAP, shown.len(), [48.0, 76.0, 98.0]);
-    for (index, milestone @ Milestone { id, tile, members }) in shown.iter().copied().enumerate() {
+
+    // Between two boxes is either a reason or an arrow. The last box needs no gap below it.
+    let is_reason = |milestone: &Milestone| milestone.tile.look == Look::Bare;
+    let pitch = canvas.share(-MILESTONE_GAP, shown.len(), MILESTONE_PITCHES);
+    for (index, milestone) in shown.iter().copied().enumerate() {
         if is_reason(milestone) {
             draw_reason(canvas, milestone, area(left, canvas.y, width, pitch));
             continue;
         }
         if index > 0 && !is_reason(shown[index - 1]) {
-            let x = left + width / 2.0;
-            canvas.arrowhead(Tone::Down, Point::new(x, canvas.y), Point::new(x, canvas.y + 12.0));
-            canvas.y += GAP;
+            let from = Point::new(left + width / 2.0, canvas.y);
+            canvas.arrowhead(Tone::Down, from, Point::new(from.x, from.y + ARROW_LENGTH));
+            canvas.y += MILESTONE_GAP;
         }
-        let bounds = area(left, canvas.y, width, pitch - GAP);
-        let list = member_names(canvas, members);
-        canvas.element(id, bounds, &format!("{}: {list}", full_text(tile)), |canvas| {
-            canvas.rect(&box_class(tile.look), bounds, 8.0);
-            let mut inner = narrowed(bounds, 11.0);
-            let mut note = tile.note.clone();
-            if !members.is_empty()
-                && bounds.height() >= 62.0
-                && 27.0 * members.len() as f64 <= inner.width()
-            {
-                inner.bottom -= 28.0;
-                for (index, member) in members.iter().enumerate() {
-                    let x = inner.left + 11.0 + 27.0 * index as f64;
-                    canvas.node(*member, Point::new(x, inner.bottom + 11.0), 11.5);
-                }
-            } else if !members.is_empty() {
-                note = if note.is_empty() { list.clone() } else { format!("{list} · {note}") };
-            }
-            let pen = if members.is_empty() { Pen::bold(16.0).start() } else { NAME };
-            canvas.block(pen, inner, &tile.text, &note);
-        });
+        let bounds = area(left, canvas.y, width, pitch - MILESTONE_GAP);
+        draw_milestone_box(canvas, milestone, bounds);
         canvas.y = bounds.bottom;
     }
+}
+
+/// Draws a milestone with its members as a row of nodes, or in its note if that row does not fit.
+fn draw_milestone_box(canvas: &mut Canvas<'_>, milestone: &Milestone, bounds: Area) {
+    const TITLE: Pen = Pen::bold(16.0).start();
+    const PADDING: f64 = 11.0;
+    const HEIGHT_WITH_NODES_MIN: f64 = 62.0;
+    const NODE_ROW_HEIGHT: f64 = 28.0;
+    const NODE_RADIUS: f64 = 11.5;
+    const NODE_PITCH: f64 = 27.0;
+    /// The distance from the row's top left corner to the first node's center, along each axis.
+    const NODE_INSET: f64 = 11.0;
+
+    let Milestone { id, tile, members } = milestone;
+    let list = member_names(canvas, members);
+    let inner = narrowed(bounds, PADDING);
+    let has_room_for_nodes = bounds.height() >= HEIGHT_WITH_NODES_MIN
+        && NODE_PITCH * members.len() as f64 <= inner.width();
+
+    canvas.element(id, bounds, &format!("{}: {list}", full_text(tile)), |canvas| {
+        canvas.rect(&box_class(tile.look), bounds, 8.0);
+        if members.is_empty() {
+            canvas.block(TITLE, inner, &tile.text, &tile.note);
+        } else if has_room_for_nodes {
+            let row_top = inner.bottom - NODE_ROW_HEIGHT;
+            for (index, member) in members.iter().enumerate() {
+                let x = inner.left + NODE_INSET + NODE_PITCH * index as f64;
+                canvas.node(*member, Point::new(x, row_top + NODE_INSET), NODE_RADIUS);
+            }
+            canvas.block(NAME, Area { bottom: row_top, ..inner }, &tile.text, &tile.note);
+        } else if tile.note.is_empty() {
+            canvas.block(NAME, inner, &tile.text, &list);
+        } else {
+            canvas.block(NAME, inner, &tile.text, &format!("{list} · {}", tile.note));
+        }
+    });
 }
 
 /// Draws a chain of values and the relations between them. It is useful only as a whole.
