@@ -7,7 +7,7 @@ use quorate_core::{
     Arrival, Axis, Chart, Compartment, Epidemic, Fractions, NodeId, Origin, Phrase, Propagation,
     Ratio, Scale, Series, SharedVec, Stroke, Tick, Trajectory, Transmission,
 };
-use quorate_simulator::{Action, Branch, World};
+use quorate_simulator::{Action, Branch, Setup, World};
 
 /// The rumor's path to a node, and that node's outgoing transmissions.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -68,47 +68,26 @@ pub struct SpreadCurves {
 
 impl SpreadCurves {
     /// Collects the measured fractions from a timeline branch. A prediction is included only for a
-    /// fault-free run: a reliable network, no bugs, and no actions other than requests.
+    /// fault-free run.
     #[must_use]
     pub fn new(world: &World, branch: &Branch) -> Self {
-        let setup = world.setup();
-        let epidemic = setup.protocol.epidemic();
-        let samples = branch.samples();
-        let measured: Vec<(Tick, Fractions)> = samples
+        let epidemic = world.setup().protocol.epidemic();
+        let measured: Vec<(Tick, Fractions)> = branch
+            .samples()
             .iter()
             .filter_map(|sample| Some((sample.tick, fractions(&sample.metrics, epidemic?)?)))
             .collect();
-        let propagation = world.monitor().and_then(|monitor| monitor.propagation());
-        let first_arrival =
-            propagation.and_then(|propagation| propagation.arrivals().get(0)).map(|first| first.at);
-        let is_fault_free = setup.network.loss == Ratio::ZERO
-            && setup.network.duplication == Ratio::ZERO
-            && setup.bugs.is_empty()
-            && branch.actions().iter().all(|it| matches!(it.action, Action::Request { .. }));
-        let (min, max) = setup.network.delay;
-        let trajectory = |start| {
-            (epidemic.filter(|_| is_fault_free)?.predict)(&setup.parameters, (min + max) / 2, start)
-        };
-        let predicted = first_arrival.and_then(|first_arrival| {
-            let one_node_fraction = 1.0 / world.processes().len().max(1) as f64;
-            let initial_prediction = trajectory([1.0 - one_node_fraction, one_node_fraction, 0.0])?;
-            Some(
-                restart_prediction(&measured, first_arrival, &initial_prediction, &trajectory)
-                    .unwrap_or((first_arrival, initial_prediction)),
-            )
-        });
-        let last = predicted.as_ref().map(|(begin, trajectory)| {
-            begin + trajectory.step * trajectory.fractions.len() as Tick
-        });
-        let end = last.unwrap_or(0).max(branch.frontier().tick).max(1);
-        Self {
-            end: end.div_ceil(TIME_AXIS_STEP) * TIME_AXIS_STEP,
-            residue: predicted
-                .as_ref()
-                .and_then(|(_, trajectory)| Some(trajectory.fractions.last()?[0])),
-            measured,
-            predicted,
+        let predicted =
+            if is_fault_free(world.setup(), branch) { prediction(world, &measured) } else { None };
+
+        // The time axis covers both the run and the prediction.
+        let mut end = branch.frontier().tick.max(1);
+        let mut residue = None;
+        if let Some((begin, trajectory)) = &predicted {
+            end = end.max(begin + trajectory.step * trajectory.fractions.len() as Tick);
+            residue = trajectory.fractions.last().map(|[susceptible, ..]| *susceptible);
         }
+        Self { end: end.div_ceil(TIME_AXIS_STEP) * TIME_AXIS_STEP, residue, measured, predicted }
     }
 
     /// Builds a chart with time in milliseconds. The measured series come first, followed by the
@@ -151,6 +130,33 @@ impl SpreadCurves {
             series: measured.chain(predicted).collect(),
         }
     }
+}
+
+/// True for a run with a reliable network, no bugs, and no actions other than requests.
+fn is_fault_free(setup: &Setup, branch: &Branch) -> bool {
+    setup.network.loss == Ratio::ZERO
+        && setup.network.duplication == Ratio::ZERO
+        && setup.bugs.is_empty()
+        && branch
+            .actions()
+            .iter()
+            .all(|scheduled| matches!(scheduled.action, Action::Request { .. }))
+}
+
+/// The predicted trajectory and its start time. It starts from the first informed node, until the
+/// measurements offer a better starting point.
+fn prediction(world: &World, measured: &[(Tick, Fractions)]) -> Option<(Tick, Trajectory)> {
+    let setup = world.setup();
+    let epidemic = setup.protocol.epidemic()?;
+    let first_arrival = world.monitor()?.propagation()?.arrivals().get(0)?.at;
+    let (min_delay, max_delay) = setup.network.delay;
+    let mean_delay = (min_delay + max_delay) / 2;
+    let predict_from = |start| (epidemic.predict)(&setup.parameters, mean_delay, start);
+
+    let one_node = 1.0 / world.processes().len().max(1) as f64;
+    let initial = predict_from([1.0 - one_node, one_node, 0.0])?;
+    let restarted = restart_prediction(measured, first_arrival, &initial, &predict_from);
+    Some(restarted.unwrap_or((first_arrival, initial)))
 }
 
 /// Restarts the prediction from the measured state once enough nodes are informed. The state is
