@@ -56,6 +56,7 @@ pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
     if diagram.hides(ClusterDetail::Notes) && !has_verdict {
         return Vec::new();
     }
+
     let bounds = diagram.layout.bounds;
     let [left, right, ..] = bounds.corners();
     let seats = largest.members.iter().filter_map(|node| diagram.position(*node));
@@ -63,45 +64,52 @@ pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
     // A side that is centered but for rounding keeps the right edge.
     let (near, far) = if rightward < -1.0 { (right, left) } else { (left, right) };
 
-    let mut titles = Vec::new();
-    let mut add = |sides: &[Region], corner: Point, top: Option<f64>| {
-        let top_of = |label: &Label| {
-            top.unwrap_or_else(|| title_top(&sides[0], corner, label.size.height, diagram))
-        };
-        // The number of nodes gives way if it would push the title off the tint.
-        let mut label = title(sides, corner, !diagram.hides(ClusterDetail::Notes), diagram);
-        if top_of(&label) + label.size.height > diagram.partition.bottom() {
-            label = title(sides, corner, false, diagram);
-        }
-        let top = top_of(&label);
-        let x = if corner == left {
-            left.x + TITLE_MARGIN
-        } else {
-            right.x - TITLE_MARGIN - label.size.width
-        };
-        let area = Area::at(Point::new(x, top), label.size);
-        titles.push((label, area));
-        area.bottom
-    };
-
     // Sides with different verdicts each need a title, and these form a column from the corner.
-    let mut top = bounds.top + TITLE_MARGIN;
+    let mut titles = Vec::new();
+    let mut column_bottom = bounds.top + TITLE_MARGIN;
     for sides in smaller.chunk_by(|one, other| one.progress_label == other.progress_label) {
         let has_corner = sides.iter().any(|side| side.outline.contains(&near));
-        if sides.len() == smaller.len() && !has_corner {
-            add(sides, near, None);
-        } else {
-            top = add(sides, near, Some(top));
-        }
+        let is_in_column = has_corner || sides.len() < smaller.len();
+        let (label, area) =
+            place_title(sides, near, is_in_column.then_some(column_bottom), diagram);
+        column_bottom = area.bottom;
+        titles.push((label, area));
     }
 
     // Without quorums, the largest side is simply the rest of the cluster.
     let is_rest =
         !has_verdict && smaller.iter().all(|side| side.members.len() < largest.members.len());
     if !is_rest {
-        add(std::slice::from_ref(largest), far, None);
+        titles.push(place_title(std::slice::from_ref(largest), far, None, diagram));
     }
     titles
+}
+
+/// The title of `sides`, at the edge of the view that has `corner`. Unless `top` is given, the
+/// first side determines the title's place along that edge.
+fn place_title(
+    sides: &[Region],
+    corner: Point,
+    top: Option<f64>,
+    diagram: &ClusterDiagram,
+) -> (Label, Area) {
+    let top_of = |label: &Label| {
+        top.unwrap_or_else(|| title_top(&sides[0], corner, label.size.height, diagram))
+    };
+    // The number of nodes gives way if it would push the title off the tint.
+    let mut label = title(sides, corner, !diagram.hides(ClusterDetail::Notes), diagram);
+    if top_of(&label) + label.size.height > diagram.partition.bottom() {
+        label = title(sides, corner, false, diagram);
+    }
+
+    let [left, right, ..] = diagram.layout.bounds.corners();
+    let x = if corner == left {
+        left.x + TITLE_MARGIN
+    } else {
+        right.x - TITLE_MARGIN - label.size.width
+    };
+    let area = Area::at(Point::new(x, top_of(&label)), label.size);
+    (label, area)
 }
 
 /// The place for a side's title at the edge below `corner`. That is the corner itself, unless the
