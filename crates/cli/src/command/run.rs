@@ -7,7 +7,7 @@ mod summary;
 
 use clap::Args;
 use quorate_core::time::MILLISECOND;
-use quorate_core::{Language, Meta, NodeId, Tick, phrase, text, tr};
+use quorate_core::{AnyProtocol, Language, Meta, NodeId, Tick, phrase, text, tr};
 use quorate_lesson::Goal;
 use quorate_scenario::Scenario;
 use quorate_scenario::custom::{Host, unlisted_kinds};
@@ -227,39 +227,49 @@ pub(super) fn run(
     if goal.is_some() {
         scenario = input::require_single_run(scenario)?;
     }
+
+    // A comparison has two runs, and a label for each.
     let (first, second) = scenario.split_runs();
-    let labels = second.as_ref().map(|second| summary::labels(&first.setup, &second.setup));
-    let mut labels = labels.into_iter().flatten();
-    let scenarios: Vec<Scenario> = std::iter::once(first).chain(second).collect();
-    let metas: Vec<_> = scenarios.iter().map(|it| it.setup.protocol.meta()).collect();
-    let unlisted = scenarios.iter().flat_map(|it| unlisted_kinds(it.setup.protocol)).copied();
-    let hidden = hidden_kinds(&options.hidden, &metas, &Vec::from_iter(unlisted))?;
+    let (scenarios, labels) = match second {
+        Some(second) => {
+            let labels = summary::labels(&first.setup, &second.setup);
+            (vec![first, second], labels.map(Some))
+        }
+        None => (vec![first], [None, None]),
+    };
+    let protocols = scenarios.iter().map(|scenario| scenario.setup.protocol);
+    let metas: Vec<_> = protocols.clone().map(AnyProtocol::meta).collect();
+    let unlisted: Vec<_> = protocols.flat_map(unlisted_kinds).copied().collect();
+    let hidden = hidden_kinds(&options.hidden, &metas, &unlisted)?;
+
     interrupt::install_handler();
     let mut runs = Vec::new();
-    for (scenario, hidden) in scenarios.into_iter().zip(hidden) {
-        let label = labels.next();
+    for ((scenario, label), hidden) in scenarios.into_iter().zip(labels).zip(hidden) {
         let narrator = options.narrator(&scenario, hidden, globals, out);
         if let Some(narrator) = &narrator {
-            label
-                .iter()
-                .chain(&scenario.title)
-                .take(1)
-                .for_each(|it| out.paragraph(style::HEADING, it));
+            if let Some(heading) = label.as_ref().or(scenario.title.as_ref()) {
+                out.paragraph(style::HEADING, heading);
+            }
             out.print(&narrator.header());
         }
         let (outcome, report) = simulate(&scenario, narrator, goal.as_ref(), options, globals, out);
         runs.push(CompletedRun { scenario, outcome, report, label });
     }
+
     let status = runs.iter().map(CompletedRun::status).fold(Status::Success, more_severe);
     if globals.json {
-        let reports = runs.into_iter().rev().map(|run| run.report);
-        let report =
-            reports.reduce(|second, first| RunReport { beside: Some(Box::new(second)), ..first });
-        report.iter().for_each(|report| out.json(report));
+        print_json(runs, out);
     } else {
         summary::print(&runs, status, globals, out);
     }
     Ok(status)
+}
+
+/// Prints one report. In a comparison, the first run's report contains that of the second.
+fn print_json(runs: Vec<CompletedRun>, out: &mut Out) {
+    let mut reports = runs.into_iter().map(|run| run.report);
+    let Some(first) = reports.next() else { return };
+    out.json(&RunReport { beside: reports.next().map(Box::new), ..first });
 }
 
 impl Options {
@@ -374,6 +384,7 @@ fn simulate(
     let mut without_effect = Vec::new();
     let has_trace = narrator.is_some();
     let detail = if has_trace || goal.is_some() { Detail::All } else { Detail::Actions };
+
     let mut progress =
         Progress::new(globals, phrase!("ms"), Some(end_time(scenario).tick / MILLISECOND));
     let mut on_event = |event: Event, world: &World| {
@@ -389,24 +400,25 @@ fn simulate(
     };
     let outcome = drive(scenario, detail, &mut on_event, &interrupt::is_requested);
     drop(progress);
-    let expected = expectation.zip(options.expect.as_deref());
-    let expected = expected.map(|(expectation, text)| expectation.finish(text, &outcome));
+
     // With `--until`, later actions are skipped on purpose, so do not report them.
     if options.until.is_none() {
-        without_effect.extend(scenario.actions_after_end().iter().map(|skipped_action| {
-            IneffectiveAction {
-                time: skipped_action.at.tick,
-                action: format_action(&skipped_action.action, meta),
-                why: tr!(globals.language, "This action is scheduled after the “end” of the run")
-                    .to_owned(),
-            }
-        }));
+        without_effect.extend(actions_after_end(scenario, globals.language));
     }
+    let expected = match (expectation, &options.expect) {
+        (Some(expectation), Some(text)) => Some(expectation.finish(text, &outcome)),
+        _ => None,
+    };
     let report = RunReport { without_effect, expected, ..report(scenario, &outcome) };
+
     if let Some(narrator) = &narrator {
-        narrator.footer(report.events).iter().for_each(|line| out.print(line));
+        for line in narrator.footer(report.events) {
+            out.print(&line);
+        }
         out.line("");
     }
+
+    // The warnings follow the trace, unless the reader has closed the output.
     out.flush();
     if out.is_open() {
         warn(&report, &outcome, globals);
@@ -418,6 +430,18 @@ fn simulate(
         }
     }
     (outcome, report)
+}
+
+/// The actions that never happen, because the scenario ends before them.
+fn actions_after_end(scenario: &Scenario, language: Language) -> Vec<IneffectiveAction> {
+    let meta = scenario.setup.protocol.meta();
+    let why = tr!(language, "This action is scheduled after the “end” of the run");
+    let skipped = scenario.actions_after_end().iter().map(|scheduled| IneffectiveAction {
+        time: scheduled.at.tick,
+        action: format_action(&scheduled.action, meta),
+        why: why.to_owned(),
+    });
+    skipped.collect()
 }
 
 /// Returns the event's action if it had no effect.
