@@ -60,6 +60,22 @@ struct Logs<'a> {
 }
 
 impl Logs<'_> {
+    /// The positions of all entries and snapshots, and of each node's `deleted` entries.
+    fn positions(&self, deleted: &[Vec<&LoggedEntry>]) -> SortedSet<Position> {
+        let mut positions: SortedSet<_> =
+            deleted.iter().flatten().map(|entry| entry.position).collect();
+        for log in self.rows.iter().flatten() {
+            positions
+                .extend(log.base.into_iter().chain(log.cells.iter().map(|cell| cell.position)));
+        }
+        // Numbered positions have no gaps, even if every log has compacted some of them.
+        let last = positions.iter().next_back().copied();
+        if let Some(Position::Number(last)) = last {
+            positions.extend((1..=last).rev().take(LogTail::LENGTH).map(Position::Number));
+        }
+        positions
+    }
+
     /// The recorded entries that a node's log no longer holds, latest first.
     fn deleted(&self, node: NodeId) -> Vec<&LoggedEntry> {
         const TAILS_MAX: usize = 8;
@@ -133,20 +149,14 @@ pub fn log_panel(
     annotate: &dyn Fn(&mut Matrix, &[Position]),
 ) -> Panel {
     let views = views(run);
-    let rows = views.iter().map(|view| view.cell_rows.iter().find(|it| it.title == words.row));
+    let rows = views.iter().map(|view| view.cell_rows.iter().find(|row| row.title == words.row));
     let logs = Logs { run, words: &words, rows: rows.collect() };
     let deleted: Vec<_> = run.nodes().map(|node| logs.deleted(node)).collect();
-    let mut positions: SortedSet<_> = deleted.iter().flatten().map(|it| it.position).collect();
-    for log in logs.rows.iter().flatten() {
-        positions.extend(log.base.into_iter().chain(log.cells.iter().map(|cell| cell.position)));
-    }
-    // Numbered positions have no gaps, even if every log has compacted some of them.
-    let last = positions.iter().next_back().copied();
-    if let Some(Position::Number(last)) = last {
-        positions.extend((1..=last).rev().take(LogTail::LENGTH).map(Position::Number));
-    }
-    let skipped = positions.len().saturating_sub(LogTail::LENGTH);
-    let positions: Vec<_> = positions.iter().copied().skip(skipped).collect();
+
+    // The columns are the last positions.
+    let known = logs.positions(&deleted);
+    let skipped = known.len().saturating_sub(LogTail::LENGTH);
+    let positions: Vec<_> = known.iter().copied().skip(skipped).collect();
     let columns = positions.iter().map(|position| Header {
         group: match position {
             Position::Pair(epoch, _) => format!("{} {epoch}", words.epoch),
@@ -155,10 +165,11 @@ pub fn log_panel(
         ..Header::new(position.render(), format!("{} {}", words.position, position.label()))
     });
     let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
-        let former = deleted[node.index()].iter().find(|it| it.position == positions[column]);
-        logs.tile(node, positions[column])
-            .former(former.map(|it| logs.name(it)).unwrap_or_default())
+        let position = positions[column];
+        let former = deleted[node.index()].iter().find(|entry| entry.position == position);
+        logs.tile(node, position).former(former.map(|entry| logs.name(entry)).unwrap_or_default())
     });
+
     matrix.is_sequence = true;
     if let Some(Position::Number(first)) = positions.first() {
         matrix.omitted_columns = first.saturating_sub(1) as usize;
@@ -168,14 +179,16 @@ pub fn log_panel(
         matrix.omitted_columns = skipped;
         matrix.is_fully_counted = logs.rows.iter().flatten().all(|log| log.base.is_none());
     }
-    for (row, view) in matrix.rows.iter_mut().zip(&views).filter(|(_, view)| view.epoch > 0) {
-        row.header.note = format!("{} {}", words.epoch, view.epoch);
-    }
-    for (row, process) in matrix.rows.iter_mut().zip(run.state.processes) {
+
+    // Each row's header shows the node's epoch, or its status if it is not running.
+    for ((row, view), process) in matrix.rows.iter_mut().zip(&views).zip(run.state.processes) {
         if process.status != Status::Up {
             row.header.note = run.status_name(process.status);
+        } else if view.epoch > 0 {
+            row.header.note = format!("{} {}", words.epoch, view.epoch);
         }
     }
+
     annotate(&mut matrix, &positions);
     Panel::new("logs", words.title, Figure::Matrix(matrix))
         .key(Look::Committed(0), words.committed)
