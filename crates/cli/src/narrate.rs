@@ -5,7 +5,7 @@ mod significance;
 
 use anstyle::Style;
 use quorate_core::text::format_duration;
-use quorate_core::{Field, Language, Meta, phrase, text, tr};
+use quorate_core::{Field, Language, Meta, Role, phrase, text, tr};
 
 use quorate_scenario::{action, describe_event, packet_label};
 use quorate_simulator::{
@@ -117,6 +117,7 @@ impl Narrator {
 
     /// Formats the next event, or returns `None` if it is not shown.
     pub(crate) fn line(&mut self, event: &Event, world: &World) -> Option<Line> {
+        // The filters must see every event, including those that are not shown.
         self.message_filter.observe(event);
         let new_role = self.significance.role_change(event);
         let is_selected = self.selection == EventSelection::All
@@ -125,45 +126,62 @@ impl Narrator {
             return None;
         }
         self.shown += 1;
-        let language = self.language;
+        Some(self.format(event, new_role))
+    }
+
+    /// Lays out an event's time and node, its cause, and its effects.
+    fn format(&self, event: &Event, new_role: Option<&Role>) -> Line {
         let node = event.location.map_or_else(|| "·".to_owned(), |node| node.to_string());
-        let mut line =
-            Line::default().styled(style::DIM, &format!("{:>TIME$}  ", time(event.timestamp.tick)));
-        line = line.styled(style::HEADING, &node).pad(EVENT_COLUMN);
-        let mut parts = self.effects(event);
+        let mut line = Line::default()
+            .styled(style::DIM, &format!("{:>TIME$}  ", time(event.timestamp.tick)))
+            .styled(style::HEADING, &node)
+            .pad(EVENT_COLUMN);
+
         let is_action = matches!(event.kind, EventKind::Action(_));
-        // When only significant events are shown, describe the rule that fired instead of the
-        // message or timer that triggered it.
-        if self.selection == EventSelection::All || is_action || parts.is_empty() {
-            let cause = match &event.kind {
-                _ if self.selection == EventSelection::All => {
-                    verbose_event(event, self.meta, language)
+        let cause_style = if is_action { style::WARNING } else { style::PLAIN };
+        let mut parts = self.effects(event);
+        match self.selection {
+            EventSelection::All => {
+                let cause = verbose_event(event, self.meta, self.language);
+                if self.is_wide {
+                    line = line.styled(cause_style, &cause).pad(EFFECTS_COLUMN);
+                } else {
+                    parts.insert(0, (cause_style, cause));
                 }
-                EventKind::Action(action) if event.rejection.is_some() => {
-                    let [label, colon] =
-                        [phrase!("no effect"), phrase!(": ")].map(|it| it.as_str(language));
-                    [label, colon, &in_script_syntax(&format_action(action, self.meta))].concat()
-                }
-                _ => describe_event(event, self.meta, language),
-            };
-            let style = if is_action { style::WARNING } else { style::PLAIN };
-            if self.is_wide && self.selection == EventSelection::All {
-                line = line.styled(style, &cause).pad(EFFECTS_COLUMN);
-            } else {
-                parts.insert(0, (style, cause));
             }
+            EventSelection::Significant if is_action || parts.is_empty() => {
+                parts.insert(0, (cause_style, self.brief_cause(event)));
+            }
+            // The rule that fired says more than the message or timer that triggered it.
+            EventSelection::Significant => {}
         }
+
         // Without a rule, the line would not show why the event matters.
-        if let Some(role) = new_role.filter(|_| event.rules.is_empty() && !is_action) {
-            parts.push((
-                style::PLAIN,
-                tr!(language, "new role: {role}", role = role.label.as_str(language)),
-            ));
+        if let Some(role) = new_role
+            && event.rules.is_empty()
+            && !is_action
+        {
+            let role = role.label.as_str(self.language);
+            parts.push((style::PLAIN, tr!(self.language, "new role: {role}")));
         }
-        let parts = parts.iter().enumerate();
-        Some(parts.fold(line.wrap(), |line, (index, (style, text))| {
-            line.plain(if index == 0 { "" } else { " · " }).styled(*style, text)
-        }))
+
+        line = line.wrap();
+        for (index, (style, text)) in parts.iter().enumerate() {
+            line = line.plain(if index == 0 { "" } else { " · " }).styled(*style, text);
+        }
+        line
+    }
+
+    /// Describes an event in words, or quotes an action that had no effect.
+    fn brief_cause(&self, event: &Event) -> String {
+        match &event.kind {
+            EventKind::Action(action) if event.rejection.is_some() => {
+                let [label, colon] =
+                    [phrase!("no effect"), phrase!(": ")].map(|text| text.as_str(self.language));
+                [label, colon, &in_script_syntax(&format_action(action, self.meta))].concat()
+            }
+            _ => describe_event(event, self.meta, self.language),
+        }
     }
 
     /// Formats an event's effects: the rules that fired, the messages sent and the properties
