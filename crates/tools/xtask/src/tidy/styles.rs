@@ -88,32 +88,62 @@ fn violations(file: &File) -> Vec<String> {
     found
 }
 
+/// A selector list, an at-rule or a declaration, with the character that ends it.
+struct Fragment {
+    text: String,
+    /// `{`, `;` or `}`.
+    terminator: char,
+    /// The number of the terminator's line.
+    line: usize,
+}
+
+/// Splits a style sheet into fragments, without its comments.
+fn fragments(file: &File) -> Vec<Fragment> {
+    let mut fragments = Vec::new();
+    let mut pending = String::new();
+    for (line, source) in file.lines().filter(|(_, source)| !is_comment(source)) {
+        let code = source.split("/*").next().unwrap_or(source);
+        for character in code.chars() {
+            if "{;}".contains(character) {
+                fragments.push(Fragment {
+                    text: pending.trim().to_owned(),
+                    terminator: character,
+                    line,
+                });
+                pending.clear();
+            } else {
+                pending.push(character);
+            }
+        }
+        pending.push(' ');
+    }
+    fragments
+}
+
 /// Variants are defined in buttons.css, without ancestors. Other sheets only position `.button`.
 fn button_violations(file: &File, defines_variants: bool) -> Vec<String> {
-    let (mut found, mut pending, mut is_button) = (Vec::new(), String::new(), false);
-    for (number, line) in file.lines().filter(|(_, line)| !is_comment(line)) {
-        let mut report = |reason: &str| found.push(format!("{}:{number}: {reason}", file.path));
-        let code = line.split("/*").next().unwrap_or(line);
-        for character in code.chars().chain([' ']) {
-            if !"{;}".contains(character) {
-                pending.push(character);
-                continue;
-            }
-            let text = std::mem::take(&mut pending);
-            let text = text.trim();
-            if character == '{' && !text.starts_with('@') {
-                let selectors = split_outside_arguments(text, ",");
-                let selectors = selectors.iter().map(|it| split_outside_arguments(it, " >+~"));
-                let selectors: Vec<_> = selectors.collect();
-                is_button = selectors.iter().filter_map(|it| it.last()).any(|it| is_a_button(it));
+    let mut found = Vec::new();
+    let mut is_in_button_rule = false;
+    for Fragment { text, terminator, line } in fragments(file) {
+        let mut report = |reason: &str| found.push(format!("{}:{line}: {reason}", file.path));
+        match terminator {
+            '{' if !text.starts_with('@') => {
+                // Each selector is a list of compounds, of which the last is the styled element.
+                let selectors: Vec<_> = split_outside_arguments(&text, ",")
+                    .into_iter()
+                    .map(|selector| split_outside_arguments(selector, " >+~"))
+                    .collect();
+                let mut subjects = selectors.iter().filter_map(|compounds| compounds.last());
+                is_in_button_rule = subjects.any(|subject| is_a_button(subject));
                 if defines_variants && selectors.iter().any(|compounds| compounds.len() > 1) {
                     report("a variant must not depend on an ancestor or a sibling");
                 }
-            } else if character == '}' {
-                is_button = false;
-            } else if is_button && !defines_variants && !is_placement(text) {
+            }
+            '}' => is_in_button_rule = false,
+            _ if is_in_button_rule && !defines_variants && !is_placement(&text) => {
                 report("use a variant from buttons.css; a page may only position a button");
             }
+            _ => {}
         }
     }
     found
