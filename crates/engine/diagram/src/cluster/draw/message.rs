@@ -184,6 +184,19 @@ pub(super) struct Placed<'a> {
 }
 
 impl Placed<'_> {
+    /// True if `message` can share this symbol. It must have the same sender and symbol, and the
+    /// same receiver unless a partition stops both. A stopped picture also separates the kinds.
+    fn can_stand_for(&self, message: &MessageVisual, symbol: Symbol, is_static: bool) -> bool {
+        let own = self.message;
+        let is_stopped = |visual: &MessageVisual| {
+            visual.is_blocked_by_partition || visual.delivery == Delivery::Held
+        };
+        own.id.from == message.id.from
+            && self.symbol == symbol
+            && (own.id.to == message.id.to || (is_stopped(own) && is_stopped(message)))
+            && (own.kind == message.kind || !is_static)
+    }
+
     /// The bounds of the label, or else of the symbol.
     pub(super) fn area(&self) -> Area {
         let symbol = Area::around(self.at, Size::new(0.0, 0.0)).expanded(MARKER_RADIUS);
@@ -321,31 +334,29 @@ impl MessageDrawing {
             if opacity == 0.0 {
                 continue;
             }
+
+            // A cross marks the place where a message was lost, or will be in a stopped picture.
             let is_at_wall = message.is_blocked_by_partition
                 && cached.symbol != Symbol::Dot
                 && (is_static || position.progress >= message.stop_fraction);
-            let (symbol, at) = if is_at_wall || message.is_gone && message.delivery.is_lost() {
+            let (symbol, at) = if is_at_wall || (message.is_gone && message.delivery.is_lost()) {
                 (Symbol::Cross, message.at(message.stop_fraction))
             } else {
                 (cached.symbol, position.at)
             };
+
+            // Stopped messages would pile up, so they share a symbol unless the user chose one.
             let is_chosen =
                 [highlights.selection, highlights.focus].contains(&Selection::Message(message.id));
-            let is_stopped =
-                |it: &MessageVisual| it.is_blocked_by_partition || it.delivery == Delivery::Held;
-            let stands_for_it = |it: &&mut Placed<'_>| {
-                (it.message.id.from, it.symbol) == (message.id.from, symbol)
-                    && (!is_static || it.message.kind == message.kind)
-                    && (it.message.id.to == message.id.to
-                        || is_stopped(it.message) && is_stopped(message))
-            };
             if (is_at_wall || symbol == Symbol::Bars)
                 && !is_chosen
-                && let Some(first) = placed.iter_mut().find(stands_for_it)
+                && let Some(first) =
+                    placed.iter_mut().find(|other| other.can_stand_for(message, symbol, is_static))
             {
                 first.copies.push(message);
                 continue;
             }
+
             let mut new = Placed {
                 message,
                 cached,
