@@ -153,21 +153,11 @@ fn scenario_with(
     if let Some(exercise) = BuiltinExercise::from_name(argument) {
         return parse(Some(argument), &exercise.script(globals.language));
     }
+
     // Accept any path that is not a directory, including pipes.
     let path = Path::new(argument);
     if argument == "-" || (path.exists() && !path.is_dir()) {
-        let (name, stream) = open(argument)?;
-        let mut bytes = Vec::new();
-        // Read one character past the limit, so that the parser reports oversized input. A line
-        // break in UTF-16 takes four bytes, and decodes to one.
-        let read = stream.take(4 * (SCRIPT_BYTES_MAX as u64 + 2)).read_to_end(&mut bytes);
-        read.map_err(|error| read_error(&name, &error))?;
-        let mut text = decode_text(&bytes, &name)?;
-        // A Rhai source file without a `PROTOCOL` definition would be parsed as a scenario script.
-        // Append an empty definition so that the file is treated as a custom protocol.
-        if argument.ends_with(custom::EXTENSION) && !protocols::runs_rhai(&text) {
-            text.push_str("\nconst PROTOCOL = #{};");
-        }
+        let (name, text) = read_scenario_file(argument)?;
         let scenario = parse(Some(&name), &text)?;
         // Replacement code comes from another file, which is already remembered.
         if code.is_none() {
@@ -175,18 +165,20 @@ fn scenario_with(
         }
         return Ok(scenario);
     }
+
+    // The argument is the scenario itself, unless it looks like the name of a missing file.
     let is_url = argument.contains("s=") || argument.contains("://");
     if !is_url && argument.contains(['/', '\\']) {
         return Err(not_found(argument));
     }
-    let has_extension =
-        [".txt", ".script", ".quorate", custom::EXTENSION].iter().any(|it| argument.ends_with(it));
-    let first_word = argument.split('.').next().unwrap_or_default();
-    let starts_like_a_link =
-        first_word == "1" || protocols::exists(first_word) || compressed::is_compressed(argument);
-    let is_one_word = !is_url && !argument.contains(|it: char| it.is_whitespace() || it == '~');
+    let extensions = [".txt", ".script", ".quorate", custom::EXTENSION];
+    let has_extension = extensions.iter().any(|extension| argument.ends_with(extension));
+    let is_separator = |character: char| character.is_whitespace() || character == '~';
+    let is_one_word = !is_url && !argument.contains(is_separator);
     match parse(None, argument) {
-        Err(_) if has_extension || (is_one_word && !starts_like_a_link) => Err(not_found(argument)),
+        Err(_) if has_extension || (is_one_word && !starts_like_a_link(argument)) => {
+            Err(not_found(argument))
+        }
         Ok(scenario) if has_extension && is_one_word => {
             warning(&tr!(
                 language(),
@@ -197,6 +189,30 @@ fn scenario_with(
         }
         result => result,
     }
+}
+
+/// Reads a scenario from a file or from standard input. Returns the source's name and its text.
+fn read_scenario_file(argument: &str) -> Result<(String, String), CliError> {
+    // Read one character past the limit, so that the parser reports oversized input. A line break
+    // in UTF-16 takes four bytes, and decodes to one.
+    let (name, stream) = open(argument)?;
+    let mut bytes = Vec::new();
+    let read = stream.take(4 * (SCRIPT_BYTES_MAX as u64 + 2)).read_to_end(&mut bytes);
+    read.map_err(|error| read_error(&name, &error))?;
+    let mut text = decode_text(&bytes, &name)?;
+
+    // A Rhai source file without a `PROTOCOL` definition would be parsed as a scenario script.
+    // Append an empty definition so that the file is treated as a custom protocol.
+    if argument.ends_with(custom::EXTENSION) && !protocols::runs_rhai(&text) {
+        text.push_str("\nconst PROTOCOL = #{};");
+    }
+    Ok((name, text))
+}
+
+/// True if an argument starts with the version of the link format or a protocol, or is compressed.
+fn starts_like_a_link(argument: &str) -> bool {
+    let first_word = argument.split('.').next().unwrap_or_default();
+    first_word == "1" || protocols::exists(first_word) || compressed::is_compressed(argument)
 }
 
 fn parse(
