@@ -19,64 +19,124 @@ pub(super) fn unknown_name(name: &str, script: &AST) -> Localized {
 }
 
 /// Describes a parse error. `lexemes` contains the tokens that the parser has consumed.
+///
+/// The parser often stops some way after the mistake, so this tries the known causes in order. The
+/// first that fits is reported, and the parser's own error is the last resort.
 pub(super) fn syntax_error(error: &ParseError, source: &str, lexemes: &[Lexeme]) -> Diagnostic {
-    if let Some(diagnostic) = find_lookalike(source, lexemes) {
-        return diagnostic;
-    }
     let (line, column) = line_and_column(error.position());
-    let index = lexemes.iter().position(|it| (it.line, it.column) == (line, column));
-    let previous = index.and_then(|index| lexemes.get(index.checked_sub(1)?));
-    let found = index.map_or("", |index| lexemes[index].token_text());
-    if let ParseErrorType::VariableUndefined(name) = error.err_type() {
-        return undefined_variable(name, lexemes, index.unwrap_or(0)).at(line, column);
+    let index = lexemes.iter().position(|lexeme| (lexeme.line, lexeme.column) == (line, column));
+    let failure = ParseFailure { error: error.err_type(), source, lexemes, line, column, index };
+
+    find_lookalike(source, lexemes)
+        .or_else(|| failure.undefined_variable())
+        .or_else(|| failure.early_function_end())
+        .or_else(|| failure.floor_division())
+        .or_else(|| failure.foreign_syntax())
+        .or_else(|| failure.nested_function())
+        .or_else(|| failure.unexpected_end())
+        .or_else(|| failure.missing_token())
+        .unwrap_or_else(|| failure.description().at(line, column))
+}
+
+/// A parse error, and the place where the parser stopped.
+struct ParseFailure<'a> {
+    error: &'a ParseErrorType,
+    source: &'a str,
+    lexemes: &'a [Lexeme],
+    line: u32,
+    column: u32,
+    /// The index of the token at that place, if there is one.
+    index: Option<usize>,
+}
+
+impl ParseFailure<'_> {
+    fn undefined_variable(&self) -> Option<Diagnostic> {
+        let ParseErrorType::VariableUndefined(name) = self.error else { return None };
+        let advice = undefined_variable(name, self.lexemes, self.index.unwrap_or(0));
+        Some(advice.at(self.line, self.column))
     }
-    let misplaced = lexemes.windows(2).zip(1..).find(|(pair, at)| {
-        pair[0].token_text() == "}"
-            && pair[1].line == line
-            && pair[1].column > 1
-            && !matches!(pair[1].token_text(), ";" | "fn" | "const")
-            && open_bracket(&lexemes[..*at]).is_none()
-    });
-    if let Some((pair, _)) = misplaced {
-        return pair[0].error(localized!(
-            "this `}}` ends the function early; check for an extra `}}` or a missing `{{`"
-        ));
+
+    /// Finds a `}` that closes the function, although the failing line continues its body.
+    fn early_function_end(&self) -> Option<Diagnostic> {
+        for (index, pair) in self.lexemes.windows(2).enumerate() {
+            let (brace, next) = (&pair[0], &pair[1]);
+            let is_top_level =
+                next.column <= 1 || matches!(next.token_text(), ";" | "fn" | "const");
+            let continues_body = next.line == self.line && !is_top_level;
+            if brace.token_text() == "}"
+                && continues_body
+                && open_bracket(&self.lexemes[..=index]).is_none()
+            {
+                return Some(brace.error(localized!(
+                    "this `}}` ends the function early; check for an extra `}}` or a missing `{{`"
+                )));
+            }
+        }
+        None
     }
-    let line_end = previous.filter(|it| it.line < line);
-    if let Some(last) = line_end.filter(|it| is_floor_division(source, it)) {
-        return last.error(localized!("`//` starts a comment; to divide integers, write `/`"));
+
+    /// Recognizes Python's `//`, which turned the rest of an earlier line into a comment.
+    fn floor_division(&self) -> Option<Diagnostic> {
+        let previous = self.previous_token()?;
+        if previous.line < self.line && is_floor_division(self.source, previous) {
+            let advice = localized!("`//` starts a comment; to divide integers, write `/`");
+            return Some(previous.error(advice));
+        }
+        None
     }
-    let is_name = previous.is_some_and(|it| matches!(it.token_text(), "let" | "." | "fn"));
-    if let Some(advice) = syntax_habit(source, line, column)
-        && !(is_name && matches!(error.err_type(), ParseErrorType::Reserved(_)))
-    {
-        return advice.at(line, column);
+
+    /// Recognizes another language's syntax. A reserved word that is used as a name does not count.
+    fn foreign_syntax(&self) -> Option<Diagnostic> {
+        let is_name =
+            matches!(self.previous_token().map(Lexeme::token_text), Some("let" | "." | "fn"));
+        if is_name && matches!(self.error, ParseErrorType::Reserved(_)) {
+            return None;
+        }
+        let advice = syntax_habit(self.source, self.line, self.column)?;
+        Some(advice.at(self.line, self.column))
     }
-    if matches!(error.err_type(), ParseErrorType::WrongFnDefinition)
-        && let Some(brace) = index.and_then(|index| unclosed_brace(&lexemes[..index]))
-    {
-        return brace.error(localized!(
+
+    /// A function inside another one usually means that the first lacks a `}`.
+    fn nested_function(&self) -> Option<Diagnostic> {
+        let ParseErrorType::WrongFnDefinition = self.error else { return None };
+        let brace = unclosed_brace(&self.lexemes[..self.index?])?;
+        let line = self.line;
+        Some(brace.error(localized!(
             "this `{{` is still open at the function on line {line}; add the missing `}}`, or move \
              that function to the top level"
-        ));
+        )))
     }
-    // The end of the source is after its last line, so report an earlier position.
-    if let Some(last) = lexemes.last().filter(|last| last.line < line)
-        && !matches!(error.err_type(), ParseErrorType::BadInput(LexError::UnterminatedString))
-    {
-        return match unclosed_brace(lexemes) {
+
+    /// The end of the source is after its last line, so this reports an earlier position.
+    fn unexpected_end(&self) -> Option<Diagnostic> {
+        let last = self.lexemes.last()?;
+        let is_in_string =
+            matches!(self.error, ParseErrorType::BadInput(LexError::UnterminatedString));
+        if self.line <= last.line || is_in_string {
+            return None;
+        }
+        Some(match unclosed_brace(self.lexemes) {
             Some(brace) => {
                 brace.error(localized!("this `{{` is never closed; add the missing `}}`"))
             }
-            None => last.error(describe_syntax(error.err_type(), found)),
-        };
+            None => last.error(self.description()),
+        })
     }
-    if let (ParseErrorType::MissingToken(token, _), Some(index)) = (error.err_type(), index)
-        && let Some(diagnostic) = missing_token(token, source, &lexemes[..=index])
-    {
-        return diagnostic;
+
+    fn missing_token(&self) -> Option<Diagnostic> {
+        let ParseErrorType::MissingToken(expected, _) = self.error else { return None };
+        missing_token(expected, self.source, &self.lexemes[..=self.index?])
     }
-    describe_syntax(error.err_type(), found).at(line, column)
+
+    /// The parser's own error, in plainer words.
+    fn description(&self) -> Localized {
+        let found = self.index.map_or("", |index| self.lexemes[index].token_text());
+        describe_syntax(self.error, found)
+    }
+
+    fn previous_token(&self) -> Option<&Lexeme> {
+        self.lexemes[..self.index?].last()
+    }
 }
 
 /// Finds a lookalike that the lexer rejected. The parser may blame the token before it instead.
