@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step,
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step, Transit,
 };
 use quorate_core::{Argument, NodeId, RuleFired, Tone, majority, tr};
 
@@ -91,59 +91,107 @@ fn by_timeout(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
     Some(Panel::new("termination", title, Figure::Comparison(comparison)))
 }
 
+/// One leader's attempt to collect the sites' states.
+struct Attempt<'a> {
+    leader: NodeId,
+    ballot: Argument,
+    /// All steps from the takeover on, or none if the takeover has left the record.
+    steps: Vec<&'a Step>,
+    /// The step in which the leader derived a decision.
+    choice: Option<&'a Step>,
+    /// The messages that report a state to the leader.
+    replies: Vec<&'a Transit>,
+}
+
+impl<'a> Attempt<'a> {
+    fn find(
+        run: &'a DiagramSource<'_>,
+        number: TransactionId,
+        leader: NodeId,
+        ballot: Argument,
+    ) -> Self {
+        let takeover = run.latest(&|step| {
+            step.node == leader
+                && is_takeover(step, number)
+                && step.fired.argument("ballot") == Some(ballot)
+        });
+        let steps: Vec<_> = match takeover {
+            Some(start) => {
+                run.steps.iter().copied().filter(|step| step.event >= start.event).collect()
+            }
+            None => Vec::new(),
+        };
+        let choice =
+            steps.iter().copied().find(|step| step.node == leader && is_choice(&step.fired));
+
+        let mut replies = Vec::new();
+        for (transit, message) in run.messages::<Message<BallotMessage>>() {
+            if let Body::VariantSpecific(reply) = message.body
+                && matches!(reply.body, BallotBody::State(_))
+                && transit.to == leader
+                && message.transaction == number
+                && ballot == reply.ballot.into()
+            {
+                replies.push(transit);
+            }
+        }
+        Self { leader, ballot, steps, choice, replies }
+    }
+
+    /// A site's row. The leader's own state counts toward the quorum, and so does each state that
+    /// arrived before the leader derived its decision.
+    fn row(&self, run: &DiagramSource<'_>, node: NodeId) -> Candidate {
+        let has_replied_by =
+            |event| self.replies.iter().any(|reply| reply.from == node && reply.arrived_by(event));
+        let has_replied = has_replied_by(u64::MAX);
+        let is_in_time = self.choice.map_or(has_replied, |choice| has_replied_by(choice.event));
+
+        if (node == self.leader || is_in_time)
+            && let Some(record) = self.reported_record(node)
+        {
+            Candidate::of(node, vec![state(run, record)], true)
+        } else if has_replied {
+            Candidate::of(node, vec![tr!(run, "replied later").to_owned()], false)
+        } else {
+            Candidate::of(node, vec![tr!(run, "no reply").to_owned()], false)
+        }
+    }
+
+    /// The state with which a site joined the attempt.
+    fn reported_record(&self, node: NodeId) -> Option<Record> {
+        let step = self
+            .steps
+            .iter()
+            .find(|step| step.node == node && step.fired.argument("ballot") == Some(self.ballot))?;
+        step.note.downcast_ref().copied()
+    }
+}
+
+/// The states that a leader has collected in a ballot, and what it concluded from them.
 fn by_quorum(
     run: &DiagramSource<'_>,
     number: TransactionId,
     leader: NodeId,
     ballot: Argument,
 ) -> Panel {
-    let start = run.latest(&|step| {
-        step.node == leader
-            && is_takeover(step, number)
-            && step.fired.argument("ballot") == Some(ballot)
-    });
-    let later =
-        run.steps.iter().copied().filter(|step| start.is_some_and(|it| step.event >= it.event));
-    let choice = later.clone().find(|step| step.node == leader && is_choice(&step.fired));
-    let messages = run.messages::<Message<BallotMessage>>();
-    let has_replied = |node: NodeId, event: u64| {
-        messages.iter().any(|(transit, message)| {
-            let Body::VariantSpecific(reply) = message.body else { return false };
-            (transit.from, transit.to, message.transaction) == (node, leader, number)
-                && matches!(reply.body, BallotBody::State(_))
-                && ballot == reply.ballot.into()
-                && transit.arrived_by(event)
-        })
-    };
-    let candidates = run.nodes().map(|node| {
-        let report = later
-            .clone()
-            .find(|step| step.node == node && step.fired.argument("ballot") == Some(ballot));
-        let record = report
-            .filter(|_| {
-                node == leader || has_replied(node, choice.map_or(u64::MAX, |step| step.event))
-            })
-            .and_then(|step| step.note.downcast_ref());
-        let text = match record {
-            Some(record) => state(run, *record),
-            None if has_replied(node, u64::MAX) => tr!(run, "replied later").to_owned(),
-            None => tr!(run, "no reply").to_owned(),
-        };
-        Candidate::of(node, vec![text], record.is_some())
-    });
-    let candidates: Vec<_> = candidates.collect();
-    let count = candidates.iter().filter(|candidate| candidate.wins).count();
-    let needed = majority(candidates.len());
-    let verdict = match choice.and_then(|step| step.fired.argument("decision")) {
+    let attempt = Attempt::find(run, number, leader, ballot);
+    let candidates: Vec<_> = run.nodes().map(|node| attempt.row(run, node)).collect();
+
+    let verdict = match attempt.choice.and_then(|step| step.fired.argument("decision")) {
         Some(decision) => {
             let decision = decision.render(run.language);
             tr!(run, "{leader} has a quorum and starts a pre{decision}")
         }
-        None => tr!(
-            run,
-            "{count} state known, {needed} needed" | "{count} states known, {needed} needed",
-        ),
+        None => {
+            let count = candidates.iter().filter(|candidate| candidate.wins).count();
+            let needed = majority(candidates.len());
+            tr!(
+                run,
+                "{count} state known, {needed} needed" | "{count} states known, {needed} needed",
+            )
+        }
     };
+
     let headings = vec![tr!(run, "Node").to_owned(), tr!(run, "Reported state").to_owned()];
     let comparison =
         Comparison { headings, candidates, deciding_field: Some(0), ..Comparison::default() };
