@@ -68,48 +68,39 @@ pub(crate) struct Vocabulary {
 
 impl Vocabulary {
     pub(crate) fn new(outline: &Outline, declarations: &Declarations, plan: &PropertyPlan) -> Self {
-        let (mut labels, mut roles) = (BTreeMap::new(), BTreeMap::new());
-        for lexeme in outline.lexemes.iter().filter(|it| is_valid_name(&it.text)) {
+        // Any name or string may have to be displayed, and any string may become a role.
+        let mut labels = BTreeMap::new();
+        let mut roles = BTreeMap::new();
+        for lexeme in &outline.lexemes {
             let name = &lexeme.text;
-            if matches!(lexeme.kind, syntax::Kind::Name | syntax::Kind::String) {
+            let is_string = lexeme.kind == syntax::Kind::String;
+            if (is_string || lexeme.kind == syntax::Kind::Name) && is_valid_name(name) {
                 let label =
                     *labels.entry(name.clone()).or_insert_with(|| leak_label(name, declarations));
-                if lexeme.kind == syntax::Kind::String {
-                    let tone = declarations.label(name).and_then(|it| it.tone);
+                if is_string {
+                    let tone = declarations.label(name).and_then(|declared| declared.tone);
                     roles.entry(name.clone()).or_insert_with(|| leak_role(name, label, tone));
                 }
             }
         }
-        let [messages, timers] = [&declarations.messages, &declarations.timers]
-            .map(|names| names.iter().map(String::as_str));
-        let timers =
-            declarations.has_prompts.then_some(prompt::TIMER_NAME).into_iter().chain(timers);
-        let styled = roles.iter().filter(|(_, role)| role.shape != DEFAULT_ROLE.shape);
-        let assigned = outline.strings_after("role", &["=", ":", "==", "!="]);
-        let has_role = labels.contains_key("role");
-        let role_names = distinct(assigned.chain(styled.filter(|_| has_role).map(|it| &**it.0)));
+
         // An ID can depend on the names before it, so assign the IDs before removing any name.
-        let types = distinct(messages.chain(outline.strings_after("type", &[":", "=", "=="])));
-        let kinds = leak_ids(&types, "message").into_iter().zip(types);
-        let (listed, unlisted): (Vec<_>, Vec<_>) =
-            kinds.partition(|(_, name)| may_be_message(name, outline, declarations, plan));
-        let (message_ids, messages) = listed.into_iter().unzip();
-        Self {
-            messages,
-            message_ids,
-            unlisted_kinds: unlisted.into_iter().map(|(id, _)| id).collect(),
-            // A timer's position is part of a run's digest, so the indirect names come last.
-            timers: distinct(
-                timers
-                    .chain(outline.strings_after("set_timer", &["("]))
-                    .chain(outline.strings_after("cancel_timer", &["("]))
-                    .chain(outline.first_arguments("set_timer"))
-                    .chain(outline.first_arguments("cancel_timer")),
-            ),
-            labels,
-            roles,
-            role_names,
+        let types = type_names(outline, declarations);
+        let mut messages = Vec::new();
+        let mut message_ids = Vec::new();
+        let mut unlisted_kinds = Vec::new();
+        for (id, name) in leak_ids(&types, "message").into_iter().zip(types) {
+            if may_be_message(&name, outline, declarations, plan) {
+                messages.push(name);
+                message_ids.push(id);
+            } else {
+                unlisted_kinds.push(id);
+            }
         }
+
+        let timers = timer_names(outline, declarations);
+        let role_names = role_names(outline, &roles, labels.contains_key("role"));
+        Self { messages, message_ids, unlisted_kinds, timers, labels, roles, role_names }
     }
 
     pub(crate) fn label(&self, name: &str) -> Option<&'static Phrase<0>> {
@@ -124,6 +115,42 @@ impl Vocabulary {
     pub(crate) fn estimated_bytes(&self) -> usize {
         16 * 1024 + 256 * (self.labels.len() + self.roles.len())
     }
+}
+
+/// The declared message types, and then the strings that are assigned to or compared with `type`.
+fn type_names(outline: &Outline, declarations: &Declarations) -> Vec<String> {
+    let declared = declarations.messages.iter().map(String::as_str);
+    distinct(declared.chain(outline.strings_after("type", &[":", "=", "=="])))
+}
+
+/// The timers that the script declares, sets or cancels. A timer's position is part of a run's
+/// digest, so the indirect names come last.
+fn timer_names(outline: &Outline, declarations: &Declarations) -> Vec<String> {
+    let built_in = declarations.has_prompts.then_some(prompt::TIMER_NAME);
+    let declared = declarations.timers.iter().map(String::as_str);
+    let direct = outline
+        .strings_after("set_timer", &["("])
+        .chain(outline.strings_after("cancel_timer", &["("]));
+    let indirect = outline
+        .first_arguments("set_timer")
+        .into_iter()
+        .chain(outline.first_arguments("cancel_timer"));
+    distinct(built_in.into_iter().chain(declared).chain(direct).chain(indirect))
+}
+
+/// The strings that are assigned to or compared with `role`. If the script mentions `role` at all,
+/// the well-known role names among its other strings follow.
+fn role_names(
+    outline: &Outline,
+    roles: &BTreeMap<String, &'static Role>,
+    mentions_role: bool,
+) -> Vec<String> {
+    let assigned = outline.strings_after("role", &["=", ":", "==", "!="]);
+    let well_known = roles
+        .iter()
+        .filter(|(_, role)| mentions_role && role.shape != DEFAULT_ROLE.shape)
+        .map(|(name, _)| name.as_str());
+    distinct(assigned.chain(well_known))
 }
 
 /// False if the code uses this `type` only to recognize an event or a command.
