@@ -84,41 +84,66 @@ fn recent_start(times: impl Iterator<Item = Tick>) -> Tick {
     if times.len() > RECENT_COUNT { times[times.len() - RECENT_COUNT] } else { 0 }
 }
 
+/// Reads a panel of lanes, which shows what happened from a declared or recent time on.
 pub(super) fn lanes(panel: Element<'_>) -> Parsed<Figure> {
-    let mut lanes = annotated_lanes(panel)?;
-    if panel.has("lanes") {
-        let mut unused: Vec<_> = lanes.into_iter().map(Some).collect();
-        let chosen = panel.list("lanes", "node", |it| {
-            let role = format!("{} {}", it.label(false), it.text("note")).trim().to_owned();
-            Ok(unused[it.node()?.index()].take().map(|lane| Lane { role, ..lane }))
-        })?;
-        lanes = chosen.into_iter().flatten().collect();
-    }
+    let mut lanes = chosen_lanes(panel)?;
     let traffic = Traffic::read(panel, &|node| lanes.iter().any(|lane| lane.node == node))?;
-    let since = traffic.since.unwrap_or_else(|| {
-        let events = lanes.iter().flat_map(|lane| &lane.events).map(|it| it.at);
-        recent_start(events).max(recent_start(traffic.messages.iter().map(|it| it.0.sent_at)))
-    });
-    let arrows = traffic.arrows(panel, &|it| it.sent_at >= since || it.ends_at > since)?;
+
+    // Drop whatever ended before the cutoff.
+    let cutoff = traffic.since.unwrap_or_else(|| default_cutoff(&lanes, &traffic));
+    let arrows =
+        traffic.arrows(panel, &|transit| transit.sent_at >= cutoff || transit.ends_at > cutoff)?;
     for lane in &mut lanes {
-        lane.events.retain(|it| it.at >= since);
-        lane.events.compact_sort_by_key(|it| it.at);
-        lane.intervals.retain(|it| it.at >= since);
-        lane.intervals.compact_sort_by_key(|it| it.at);
-        lane.spans.retain(|it| it.to >= since);
+        lane.events.retain(|event| event.at >= cutoff);
+        lane.events.compact_sort_by_key(|event| event.at);
+        lane.intervals.retain(|interval| interval.at >= cutoff);
+        lane.intervals.compact_sort_by_key(|interval| interval.at);
+        lane.spans.retain(|span| span.to >= cutoff);
     }
-    let marks = lanes.iter().flat_map(|lane| {
-        lane.events.iter().map(|it| it.at).chain(lane.spans.iter().map(|it| it.from.max(since)))
-    });
-    let since = marks.chain(arrows.iter().map(|it| it.transit.sent_at)).min().unwrap_or(0);
+
+    // Outages are only background, so they are added once the start of the axis is fixed.
+    let since = axis_start(&lanes, &arrows, cutoff);
     for lane in &mut lanes {
         let outages = panel.run.spans(lane.node, &[]);
-        lane.spans.extend(outages.into_iter().filter(|it| it.to >= since));
-        lane.spans.compact_sort_by_key(|it| it.from);
+        lane.spans.extend(outages.into_iter().filter(|outage| outage.to >= since));
+        lane.spans.compact_sort_by_key(|span| span.from);
     }
+
     let cut = panel.child("cut", "at", cut)?;
     let is_linear = panel.flag("linear")?;
     Ok(Figure::Lanes(Lanes { lanes, arrows, cut, since, is_linear, is_annotated: true }))
+}
+
+/// The lanes that the panel lists, in its order and without repetitions, or else all of them.
+fn chosen_lanes(panel: Element<'_>) -> Parsed<Vec<Lane>> {
+    let all = annotated_lanes(panel)?;
+    if !panel.has("lanes") {
+        return Ok(all);
+    }
+
+    let mut unused: Vec<_> = all.into_iter().map(Some).collect();
+    let chosen = panel.list("lanes", "node", |entry| {
+        let role = format!("{} {}", entry.label(false), entry.text("note")).trim().to_owned();
+        let lane = unused[entry.node()?.index()].take();
+        Ok(lane.map(|lane| Lane { role, ..lane }))
+    })?;
+    Ok(chosen.into_iter().flatten().collect())
+}
+
+/// The time from which both the events and the messages are recent.
+fn default_cutoff(lanes: &[Lane], traffic: &Traffic<'_>) -> Tick {
+    let event_times = lanes.iter().flat_map(|lane| &lane.events).map(|event| event.at);
+    let send_times = traffic.messages.iter().map(|(transit, _)| transit.sent_at);
+    recent_start(event_times).max(recent_start(send_times))
+}
+
+/// The time of the first event, span or message. A span is clipped at the cutoff, but a message
+/// that crosses the cutoff is drawn in full.
+fn axis_start(lanes: &[Lane], arrows: &[Arrow], cutoff: Tick) -> Tick {
+    let events = lanes.iter().flat_map(|lane| &lane.events).map(|event| event.at);
+    let spans = lanes.iter().flat_map(|lane| &lane.spans).map(|span| span.from.max(cutoff));
+    let messages = arrows.iter().map(|arrow| arrow.transit.sent_at);
+    events.chain(spans).chain(messages).min().unwrap_or(0)
 }
 
 /// Returns one lane per node, with the script's events, spans and intervals.
