@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit, chip,
 };
-use quorate_core::{Command, RuleFired, Tone, tr};
+use quorate_core::{Argument, Command, NodeId, RuleFired, Tone, tr};
 
 use super::rules;
 use crate::basic::proposer::Phase;
@@ -114,110 +114,164 @@ fn wanted(run: &DiagramSource<'_>, step: &Step) -> Option<String> {
     Some(value_name(run, step.note.downcast_ref()?))
 }
 
+/// Collects what happened in a ballot from its messages, the recorded steps and the nodes' states.
 fn ballot<'a>(
     run: &DiagramSource<'_>,
     messages: &'a [(&'a Transit, Act)],
     id: ProposalId,
     layout: RoleLayout,
 ) -> Ballot<'a> {
-    let cluster = run.cluster::<BasicPaxos>();
+    let start =
+        run.steps.iter().rfind(|step| step.fired.is(&rules::PREPARES) && concerns(step, id));
+    let own_value = start.and_then(|step| step.note.downcast_ref::<Command>());
+
     let number = name(id);
-    let start = run.steps.iter().rfind(|step| {
-        step.fired.is(&rules::PREPARES) && step.fired.argument("number") == Some(id.argument())
-    });
-    let note = start.and_then(|step| wanted(run, step)).map(|value| tr!(run, "wants {value}"));
-    let header = Header::new(&number, tr!(run, "Ballot {number}"));
-    let rejections = run.steps.iter().filter_map(|step| {
-        let rejects =
-            step.fired.is(&rules::REFUSES_PREPARE) || step.fired.is(&rules::REFUSES_ACCEPT);
-        let promised = step.fired.argument("promised")?;
-        (rejects && step.fired.argument("number")? == id.argument())
-            .then(|| (step.node, promised.render(run.language)))
-    });
-    let own = |proposal: Option<Proposal>| proposal.filter(|proposal| proposal.id == id);
+    let mut header =
+        Header { node: Some(id.node), ..Header::new(&number, tr!(run, "Ballot {number}")) };
+    if let Some(own_value) = own_value {
+        let value = value_name(run, own_value);
+        header = header.note(tr!(run, "wants {value}"));
+    }
+
     // As in the cluster view, a ballot that adopts a value takes on that value's color.
     let proposed = messages.iter().find_map(|(transit, _)| transit.message.request());
-    let own_value = start.and_then(|step| step.note.downcast_ref::<Command>());
+    let request = proposed.or(own_value.map(|value| value.id));
+
+    let cluster = run.cluster::<BasicPaxos>();
+    let stored_votes = holders(run, id, &|node| cluster.image(node)?.accepted);
+    let cast_votes = holders(run, id, &|node| cluster.durable(node)?.accepted);
+    let learned = holders(run, id, &|node| cluster.volatile(node)?.learner.learned());
     Ballot {
-        header: Header { node: Some(id.node), ..header.note(note.unwrap_or_default()) },
-        request: proposed.or(own_value.map(|it| it.id)),
+        header,
+        request,
         vote_text: |run, boxed| tr!(run, "accepted {boxed}"),
         quorum: layout.quorum(),
         messages,
-        stored_votes: run
-            .nodes()
-            .filter_map(|node| Some((node, own(cluster.image(node)?.accepted)?.value)))
-            .collect(),
-        cast_votes: run
-            .nodes()
-            .filter_map(|node| Some((node, own(cluster.durable(node)?.accepted)?.value)))
-            .collect(),
-        rejections: rejections.collect(),
-        learners: run
-            .nodes()
-            .filter(|node| {
-                own(cluster.volatile(*node).and_then(|server| server.learner.learned())).is_some()
-            })
-            .collect(),
+        stored_votes,
+        cast_votes,
+        rejections: rejections(run, id),
+        learners: learned.iter().map(|&(node, _)| node).collect(),
     }
+}
+
+fn concerns(step: &Step, id: ProposalId) -> bool {
+    step.fired.argument("number") == Some(id.argument())
+}
+
+/// The nodes whose proposal belongs to ballot `id`, each with the proposal's value.
+fn holders(
+    run: &DiagramSource<'_>,
+    id: ProposalId,
+    proposal_of: &dyn Fn(NodeId) -> Option<Proposal>,
+) -> Vec<(NodeId, Command)> {
+    let holder = |node| match proposal_of(node) {
+        Some(proposal) if proposal.id == id => Some((node, proposal.value)),
+        _ => None,
+    };
+    run.nodes().filter_map(holder).collect()
+}
+
+/// The acceptors that rejected a request of ballot `id`, each with the ballot that it had promised.
+fn rejections(run: &DiagramSource<'_>, id: ProposalId) -> Vec<(NodeId, String)> {
+    let mut rejections = Vec::new();
+    for step in &run.steps {
+        let is_rejection =
+            step.fired.is(&rules::REFUSES_PREPARE) || step.fired.is(&rules::REFUSES_ACCEPT);
+        if is_rejection
+            && concerns(step, id)
+            && let Some(promised) = step.fired.argument("promised")
+        {
+            rejections.push((step.node, promised.render(run.language)));
+        }
+    }
+    rejections
 }
 
 /// The promises that a proposer had received when it last picked a value.
 fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Panel> {
-    let step = run.latest(&|step| is_choice(&step.fired))?;
-    let node = step.node;
-    let (number, value) = (step.fired.argument("number")?, step.fired.argument("value")?);
-    let adopted = step.fired.argument("accepted");
-    let start = run.steps.iter().rfind(|earlier| {
-        earlier.node == node && earlier.event < step.event && earlier.fired.is(&rules::PREPARES)
-    })?;
-    let counts_old =
-        run.cluster::<BasicPaxos>().bugs_of(node).contains(crate::basic::bugs::COUNTS_OLD_PROMISES);
-    let candidates = run.nodes().filter_map(|from| {
-        let received = messages.iter().filter(|(transit, _)| {
-            (transit.from, transit.to) == (from, node)
-                && transit.arrived_by(step.event)
-                && !transit.arrived_by(start.event)
-        });
-        let report = received.rev().find_map(|(_, message)| match message {
-            Message::Promise { id, accepted } if counts_old || id.argument() == number => {
-                Some(*accepted)
-            }
-            _ => None,
-        })?;
-        let fields = report.map_or_else(
-            || vec![tr!(run, "none").to_owned(); 2],
-            |proposal| vec![name(proposal.id), chip(value_name(run, &proposal.value))],
-        );
-        Some(Candidate::of(
-            from,
-            fields,
-            report.is_some_and(|proposal| adopted == Some(proposal.id.argument())),
-        ))
-    });
+    let choice = run.latest(&|step| is_choice(&step.fired))?;
+    let node = choice.node;
+    let ballot = choice.fired.argument("number")?;
+    let adopted_ballot = choice.fired.argument("accepted");
+
+    let promises = counted_promises(run, messages, choice, ballot)?;
     let comparison = Comparison {
         headings: vec![
             tr!(run, "Promise from").to_owned(),
             tr!(run, "Accepted in ballot").to_owned(),
             tr!(run, "Value").to_owned(),
         ],
-        candidates: candidates.collect(),
-        deciding_field: adopted.map(|_| 0),
+        candidates: promises.iter().map(|promise| promise.row(run, adopted_ballot)).collect(),
+        // The reported ballots decided only if the proposer adopted a value.
+        deciding_field: adopted_ballot.map(|_| 0),
         ..Comparison::default()
     };
-    let request = messages.iter().find_map(|(_, message)| match message {
-        Message::Accept { proposal } if proposal.id.argument() == number => Some(proposal.value.id),
-        _ => None,
-    });
-    let [number, value] = [number, value].map(|argument| argument.render(run.language));
-    let [own, value] = [wanted(run, step)?, value].map(chip);
+
+    let own = chip(wanted(run, choice)?);
+    let value = chip(choice.fired.argument("value")?.render(run.language));
     let verdict = if own == value {
         tr!(run, "{node} proposes its own value, {value}")
     } else {
         tr!(run, "{node} proposes {value} instead of its own {own}")
     };
+
+    // The panel has the color of the value that the proposer went on to send.
+    let request = messages.iter().find_map(|(_, message)| match message {
+        Message::Accept { proposal } if proposal.id.argument() == ballot => Some(proposal.value.id),
+        _ => None,
+    });
+    let number = ballot.render(run.language);
     let title = tr!(run, "{node} picks a value for {number}");
-    let rule = tr!(run, "The highest reported ballot wins.").to_owned();
-    let panel = Panel::new("value", title, Figure::Comparison(comparison));
-    Some(Panel { request, ..panel.note(rule).verdict(Tone::Leader, verdict).past() })
+    let panel = Panel::new("value", title, Figure::Comparison(comparison))
+        .note(tr!(run, "The highest reported ballot wins.").to_owned())
+        .verdict(Tone::Leader, verdict)
+        .past();
+    Some(Panel { request, ..panel })
+}
+
+/// An acceptor's promise, with the proposal that it had accepted before.
+struct Promise {
+    acceptor: NodeId,
+    accepted: Option<Proposal>,
+}
+
+impl Promise {
+    fn row(&self, run: &DiagramSource<'_>, adopted_ballot: Option<Argument>) -> Candidate {
+        let Some(proposal) = self.accepted else {
+            return Candidate::of(self.acceptor, vec![tr!(run, "none").to_owned(); 2], false);
+        };
+        let fields = vec![name(proposal.id), chip(value_name(run, &proposal.value))];
+        Candidate::of(self.acceptor, fields, adopted_ballot == Some(proposal.id.argument()))
+    }
+}
+
+/// Each acceptor's latest promise that reached the proposer between its Prepare and its `choice`.
+/// Returns `None` if the Prepare has left the record.
+fn counted_promises(
+    run: &DiagramSource<'_>,
+    messages: &Messages<'_>,
+    choice: &Step,
+    ballot: Argument,
+) -> Option<Vec<Promise>> {
+    let proposer = choice.node;
+    let prepare = run.steps.iter().rfind(|step| {
+        step.node == proposer && step.event < choice.event && step.fired.is(&rules::PREPARES)
+    })?;
+    let bugs = run.cluster::<BasicPaxos>().bugs_of(proposer);
+    let counts_any_ballot = bugs.contains(crate::basic::bugs::COUNTS_OLD_PROMISES);
+
+    let latest_promise = |acceptor| {
+        for (transit, message) in messages.iter().rev() {
+            if let Message::Promise { id, accepted } = **message
+                && (transit.from, transit.to) == (acceptor, proposer)
+                && transit.arrived_by(choice.event)
+                && !transit.arrived_by(prepare.event)
+                && (counts_any_ballot || id.argument() == ballot)
+            {
+                return Some(Promise { acceptor, accepted });
+            }
+        }
+        None
+    };
+    Some(run.nodes().filter_map(latest_promise).collect())
 }
