@@ -233,13 +233,17 @@ impl quorate_core::PropertyMonitor<Heartbeats> for Monitor {
 
 impl Monitor {
     fn observer(&mut self, node: NodeId) -> Option<&mut Observer> {
-        while self.observers.len() <= node.index() {
-            self.observers.push(Observer::default());
-        }
+        self.add_observers_up_to(node);
         self.observers.get_mut(node.index())
     }
 
-    /// Updates the snapshot after a node has handled an event.
+    fn add_observers_up_to(&mut self, node: NodeId) {
+        while self.observers.len() <= node.index() {
+            self.observers.push(Observer::default());
+        }
+    }
+
+    /// Checks every property after a node has handled an event.
     fn on_step(
         &mut self,
         node: NodeId,
@@ -248,72 +252,60 @@ impl Monitor {
         report: &mut PropertyReport,
     ) {
         let settings = Settings::of(cluster.parameters);
-        let mut random_timeouts = Vec::new();
-        let max_timeouts =
-            Detector::LOCAL.map(|detector| (detector, settings.timeout_bound(detector)));
-        let reports = std::mem::take(&mut self.reports);
-        let mut restored_late = *self.restored_late;
-        if let Some(observer) = self.observer(node) {
-            observer.max_counter = observer.max_counter.max(state.counter);
-            observer.track_pause(state, settings);
-            for (subject, member) in &state.members {
-                let previous = observer.peers.get(subject).copied();
-                let is_newly_suspected = |detector: Detector| {
-                    let was_suspected =
-                        previous.is_some_and(|previous| previous.suspected[detector as usize]);
-                    member.is_suspected_by(detector) && !was_suspected
-                };
-                if observer.check_counter(node, *subject, member, previous, report) {
-                    restored_late = restored_late.with(*subject);
-                }
-                let elapsed = observer.silence(member);
-                for (detector, max_timeout) in max_timeouts {
-                    // The factor of two allows for clock drift.
-                    let is_overdue = elapsed > 2 * (max_timeout + settings.pause_threshold());
-                    if is_overdue && !member.is_suspected_by(detector) {
-                        let text = detection_time_violation(node, *subject, elapsed, detector);
-                        report.violated(DETECTION_TIME, text);
-                    }
-                }
-                if is_newly_suspected(Detector::Random) {
-                    random_timeouts.extend(member.suspicions[Detector::Random as usize]);
-                }
-                if is_newly_suspected(Detector::Quorum) {
-                    let now = state.pause_detector.last_step_at;
-                    let voters = |timed_out| member.voters(timed_out, now, settings.vote_validity);
-                    let verified_voters =
-                        voters(true).filter(|voter| reports.contains(&(*voter, *subject)));
-                    let confirmations = verified_voters.collect::<NodeSet>().len() + 1;
-                    let denials = voters(false).count();
-                    if confirmations < settings.quorum || denials > 0 {
-                        report.violated(
-                            ENOUGH_REPORTS,
-                            text!(
-                                "{observer}'s quorum detector suspected {member} without a quorum \
-                                 or despite a denial (confirmations: {confirmations}, denials: \
-                                 {denials})",
-                                observer = node,
-                                member = *subject
-                            ),
-                        );
-                    }
-                }
-                if is_newly_suspected(settings.detector)
-                    && observer.pause_detector.is_some_and(PauseDetector::has_just_resumed)
-                {
-                    report.violated(AWAKE_OBSERVER, awake_observer_violation(node, *subject));
-                }
-            }
-            observer.snapshot_members(state, settings);
-        }
-        (self.reports, *self.restored_late) = (reports, restored_late);
+        let random_timeouts = self.check_members(node, state, settings, report);
         if cluster.now > 0 && settings.random_range_width() >= MIN_RANDOM_RANGE {
-            random_timeouts
-                .iter()
-                .for_each(|elapsed| self.check_randomization(**elapsed, settings, report));
+            for elapsed in random_timeouts {
+                self.check_randomization(elapsed, settings, report);
+            }
         }
         self.quality.record_step(node, state, cluster);
         self.check_liveness(node, settings, cluster, report);
+    }
+
+    /// Compares a node's member table with its snapshot, and then takes a new one. Returns the
+    /// duration of each random timeout that has expired since.
+    fn check_members(
+        &mut self,
+        node: NodeId,
+        state: &Heartbeats,
+        settings: Settings,
+        report: &mut PropertyReport,
+    ) -> Vec<Tick> {
+        self.add_observers_up_to(node);
+        let Some(observer) = self.observers.get_mut(node.index()) else { return Vec::new() };
+        observer.max_counter = observer.max_counter.max(state.counter);
+        observer.track_pause(state, settings);
+
+        let now = state.pause_detector.last_step_at;
+        let has_just_resumed = observer.pause_detector.is_some_and(PauseDetector::has_just_resumed);
+        let silence_limits =
+            Detector::LOCAL.map(|detector| (detector, max_silence(detector, settings)));
+        let mut random_timeouts = Vec::new();
+        for &(subject, ref member) in &state.members {
+            let previous = observer.peers.get(&subject).copied();
+            let entry = TableEntry { node, subject, member, previous };
+
+            let is_restored_late = observer.check_counter(node, subject, member, previous, report);
+            if is_restored_late {
+                *self.restored_late = self.restored_late.with(subject);
+            }
+            entry.check_detection_time(observer.silence(member), &silence_limits, report);
+
+            if entry.is_newly_suspected_by(Detector::Random)
+                && let Some(elapsed) = member.suspicions[Detector::Random as usize]
+            {
+                random_timeouts.push(*elapsed);
+            }
+            if entry.is_newly_suspected_by(Detector::Quorum) {
+                entry.check_quorum(&self.reports, now, settings, report);
+            }
+            if entry.is_newly_suspected_by(settings.detector) && has_just_resumed {
+                report.violated(AWAKE_OBSERVER, awake_observer_violation(node, subject));
+            }
+        }
+
+        observer.snapshot_members(state, settings);
+        random_timeouts
     }
 
     /// Reports a violation if three consecutive random timeouts all equal the minimum timeout.
@@ -412,6 +404,67 @@ impl Monitor {
             if has_waited || sender.peers.contains_key(&subject) {
                 self.reports.insert((from, subject));
             }
+        }
+    }
+}
+
+/// The longest silence that a detector may tolerate. The factor of two allows for clock drift.
+fn max_silence(detector: Detector, settings: Settings) -> Tick {
+    2 * (settings.timeout_bound(detector) + settings.pause_threshold())
+}
+
+/// What `node` knows about `subject` after a step, and what it knew before.
+struct TableEntry<'a> {
+    node: NodeId,
+    subject: NodeId,
+    member: &'a Member,
+    previous: Option<PeerSnapshot>,
+}
+
+impl TableEntry<'_> {
+    fn is_newly_suspected_by(&self, detector: Detector) -> bool {
+        let was_suspected =
+            self.previous.is_some_and(|previous| previous.suspected[detector as usize]);
+        self.member.is_suspected_by(detector) && !was_suspected
+    }
+
+    /// Checks that each detector suspects the member once its silence exceeds the detector's limit.
+    fn check_detection_time(
+        &self,
+        silence: Tick,
+        limits: &[(Detector, Tick)],
+        report: &mut PropertyReport,
+    ) {
+        for &(detector, limit) in limits {
+            if silence > limit && !self.member.is_suspected_by(detector) {
+                let text = detection_time_violation(self.node, self.subject, silence, detector);
+                report.violated(DETECTION_TIME, text);
+            }
+        }
+    }
+
+    /// Checks that a quorum has confirmed the suspicion, and that no node has denied it. The node
+    /// itself counts as one confirmation, and another node only if it is among the `reports`.
+    fn check_quorum(
+        &self,
+        reports: &SortedSet<(NodeId, NodeId)>,
+        now: Tick,
+        settings: Settings,
+        report: &mut PropertyReport,
+    ) {
+        let voters = |timed_out| self.member.voters(timed_out, now, settings.vote_validity);
+        let reporters: NodeSet =
+            voters(true).filter(|voter| reports.contains(&(*voter, self.subject))).collect();
+        let confirmations = reporters.len() + 1;
+        let denials = voters(false).count();
+        if confirmations < settings.quorum || denials > 0 {
+            let text = text!(
+                "{observer}'s quorum detector suspected {member} without a quorum or despite a \
+                 denial (confirmations: {confirmations}, denials: {denials})",
+                observer = self.node,
+                member = self.subject
+            );
+            report.violated(ENOUGH_REPORTS, text);
         }
     }
 }
