@@ -25,6 +25,40 @@ struct Mention<'a> {
     index: usize,
 }
 
+/// A field of `this` or `this.disk`, with every access to it.
+struct StateField<'a> {
+    path: &'a [&'a str],
+    uses: Vec<&'a Access<'a>>,
+}
+
+impl StateField<'_> {
+    fn name(&self) -> &str {
+        self.path[self.path.len() - 1]
+    }
+
+    fn is_set(&self) -> bool {
+        self.uses.iter().any(|access| access.sets_state_field())
+    }
+
+    /// Another field that is set, and whose name is similar or, preferably, the same.
+    fn find_similar<'f>(&self, fields: &'f [Self]) -> Option<&'f Self> {
+        fields
+            .iter()
+            .filter(|other| other.path != self.path && other.is_set())
+            .filter(|other| is_misspelling(self.name(), other.name()))
+            .max_by_key(|other| other.name() == self.name())
+    }
+
+    /// True if the assignment `first` probably meant `other`: this field is never read, and `other`
+    /// is used more often. An assignment that copies `other` shows that two fields are intended.
+    fn is_stray_variant_of(&self, other: &Self, first: &Access<'_>) -> bool {
+        let is_write_only = self.uses.iter().all(|access| access.sets_state_field());
+        let assigned_value = first.end + 1;
+        let copies_other = other.uses.iter().any(|access| access.start == assigned_value);
+        is_write_only && other.uses.len() > self.uses.len() && !copies_other
+    }
+}
+
 /// A script's string literals, by their use.
 struct Strings<'a> {
     /// The strings that a variable or field is compared with.
@@ -96,43 +130,66 @@ impl Code<'_> {
         })
     }
 
+    /// Warns about each field of the state that a handler uses, but that is never set or is set
+    /// under a misspelled name.
     pub(super) fn state_fields(&self) -> impl Iterator<Item = Diagnostic> {
-        let mut fields = BTreeMap::<_, Vec<_>>::new();
-        let is_direct = !self.has_indirect_state();
-        for access in self.accesses.iter().filter(|_| is_direct) {
-            access
-                .state_field()
-                .into_iter()
-                .for_each(|it| fields.entry(it).or_default().push(access));
-        }
-        let warnings = fields.iter().take(NAMES_MAX).filter_map(|(path, uses)| {
-            let first = uses.iter().find(|it| self.in_handler(it.start))?;
-            let (name, field) = (path[path.len() - 1], path.join("."));
-            let is_written = |uses: &[&Access<'_>]| uses.iter().any(|it| it.sets_state_field());
-            let others = fields.iter().filter(|(it, uses)| *it != path && is_written(uses));
-            let others = others.filter(|(it, _)| is_misspelling(name, it[it.len() - 1]));
-            let other = others.max_by_key(|(it, _)| it.ends_with(&[name]));
-            let message = if is_written(uses) {
-                // The tests and the cluster view read fields too, so this alone is no mistake.
-                let is_stray = uses.iter().all(|it| it.sets_state_field())
-                    && other?.1.len() > uses.len()
-                    && !other?.1.iter().any(|it| it.start == first.end + 1);
-                is_stray.then(|| localized!("`{field}` is set, but never read"))?
-            } else if other.is_none()
-                && !first.is_change()
-                && self.outline.functions.iter().any(|it| it.name.text == name)
-            {
-                needs_call(&field)
-            } else if other.is_none() && API_FUNCTIONS.contains(&name) && !first.is_change() {
-                localized!("`{field}` is never set, but there is a function `{name}()`")
-            } else {
-                localized!("`{field}` is never set, so it is always `()`")
-            };
-            let other = other.map(|(path, uses)| (path.join("."), uses[0].start));
-            let other = other.as_ref().map(|(name, index)| Mention { name, index: *index });
-            Some(self.warn(first.start, &message, other))
-        });
+        let fields =
+            if self.has_indirect_state() { Vec::new() } else { self.group_state_accesses() };
+        let checked = fields.iter().take(NAMES_MAX);
+        let warnings = checked.filter_map(|field| self.check_state_field(field, &fields));
         warnings.collect::<Vec<_>>().into_iter()
+    }
+
+    /// The fields of the state, in alphabetical order.
+    fn group_state_accesses(&self) -> Vec<StateField<'_>> {
+        let mut uses_by_path = BTreeMap::<_, Vec<_>>::new();
+        for access in &self.accesses {
+            if let Some(path) = access.state_field() {
+                uses_by_path.entry(path).or_default().push(access);
+            }
+        }
+        uses_by_path.into_iter().map(|(path, uses)| StateField { path, uses }).collect()
+    }
+
+    fn check_state_field<'f>(
+        &self,
+        field: &StateField<'f>,
+        fields: &[StateField<'f>],
+    ) -> Option<Diagnostic> {
+        let first = field.uses.iter().find(|access| self.in_handler(access.start))?;
+        let similar = field.find_similar(fields);
+        let message = self.state_field_problem(field, first, similar)?;
+
+        let Some(similar) = similar else { return Some(self.warn(first.start, &message, None)) };
+        let mention = Mention { name: &similar.path.join("."), index: similar.uses[0].start };
+        Some(self.warn(first.start, &message, Some(mention)))
+    }
+
+    /// Explains what is wrong with a field, given its `first` use in a handler.
+    fn state_field_problem<'f>(
+        &self,
+        used: &StateField<'f>,
+        first: &Access<'_>,
+        similar: Option<&StateField<'f>>,
+    ) -> Option<Localized> {
+        let name = used.name();
+        let field = used.path.join(".");
+        if used.is_set() {
+            // The tests and the cluster view read fields too, so an unread one may be no mistake.
+            let is_stray = used.is_stray_variant_of(similar?, first);
+            return is_stray.then(|| localized!("`{field}` is set, but never read"));
+        }
+
+        let may_mean_call = similar.is_none() && !first.is_change();
+        let is_own_function =
+            self.outline.functions.iter().any(|function| function.name.text == name);
+        Some(if may_mean_call && is_own_function {
+            needs_call(&field)
+        } else if may_mean_call && API_FUNCTIONS.contains(&name) {
+            localized!("`{field}` is never set, but there is a function `{name}()`")
+        } else {
+            localized!("`{field}` is never set, so it is always `()`")
+        })
     }
 
     fn last_parameter(&self, handler: &str) -> Option<&str> {
@@ -140,27 +197,45 @@ impl Code<'_> {
         function.parameters.last().map(String::as_str)
     }
 
+    /// Warns once about each field that a handler reads, but that no map has.
     pub(super) fn map_fields(&self) -> impl Iterator<Item = Diagnostic> {
-        let (keys, mut reported) = (self.keys(), BTreeSet::new());
-        let state = self.accesses.iter().filter_map(|it| it.state_field()?.last().copied());
-        let other_keys: BTreeSet<_> = state.chain(BUILT_IN_FIELDS.split(' ')).collect();
-        let msg = self.last_parameter("on_message").filter(|_| !self.has_indirect_state());
-        let reads = self.tokens(Kind::Name).filter(|it| is_dot(self.before(*it)));
-        reads.filter(|it| !self.is_call(*it) && self.in_handler(*it)).filter_map(move |index| {
-            let (name, is_message) = (self.text(index), Some(self.before(index - 1)) == msg);
+        let keys = self.keys();
+        let state_fields =
+            self.accesses.iter().filter_map(|access| access.state_field()?.last().copied());
+        let non_message_fields: BTreeSet<_> =
+            state_fields.chain(BUILT_IN_FIELDS.split(' ')).collect();
+        let message_parameter =
+            if self.has_indirect_state() { None } else { self.last_parameter("on_message") };
+
+        let mut reported = BTreeSet::new();
+        self.handler_fields().filter_map(move |index| {
+            let name = self.text(index);
+            let dot = index - 1;
+            let is_of_message = Some(self.before(dot)) == message_parameter;
+
             // The names of nodes, clients and a store's keys are single letters.
-            let is_known = name.len() == 1 || name == "type" || keys.contains_key(name);
-            if is_known || !is_message && other_keys.contains(name) || !reported.insert(name) {
+            let is_key = name.len() == 1 || name == "type" || keys.contains_key(name);
+            let may_exist = is_key || (!is_of_message && non_message_fields.contains(name));
+            if may_exist || reported.contains(name) {
                 return None;
             }
-            let message = if is_message {
+            reported.insert(name);
+
+            let message = if is_of_message {
                 localized!("no message has a field `{name}`, so it is always `()`")
             } else {
                 habit("field", name)
                     .unwrap_or_else(|| localized!("the field `{name}` is never set"))
             };
-            let other = keys.iter().find(|(it, _)| is_misspelling(name, it));
-            Some(self.warn(index, &message, other.map(|(&name, &index)| Mention { name, index })))
+            let similar = keys.iter().find(|(key, _)| is_misspelling(name, key));
+            Some(self.warn(index, &message, similar.map(|(&name, &index)| Mention { name, index })))
+        })
+    }
+
+    /// The index of each field name that follows a dot in a handler.
+    fn handler_fields(&self) -> impl Iterator<Item = usize> {
+        self.tokens(Kind::Name).filter(|&index| {
+            is_dot(self.before(index)) && !self.is_call(index) && self.in_handler(index)
         })
     }
 
