@@ -136,78 +136,121 @@ fn first_ping<'a>(messages: &[(&'a Transit, &Message)], id: ProbeId) -> Option<&
     ping.map(|(transit, _)| *transit)
 }
 
-/// An indirect probe that is open or whose target is still in doubt or, if there is none, the
-/// latest probe of the selected or first member.
+/// The probe to show. An indirect probe is preferred: an open one, and then a finished one that
+/// still matters. Otherwise, this is the latest probe of the selected or first running member.
 fn notable_probe(run: &DiagramSource<'_>, messages: &[(&Transit, &Message)]) -> Option<ProbeId> {
-    let cluster = run.cluster::<Swim>();
-    let is_wanted = |id: ProbeId| run.selected.is_none_or(|it| it == id.prober || it == id.target);
-    let mut open = run.selected.into_iter().chain(run.nodes()).filter_map(|it| open_probe(run, it));
-    if let Some((id, _)) = open.find(|&(id, is_indirect)| is_indirect && is_wanted(id)) {
-        return Some(id);
-    }
+    open_indirect_probe(run)
+        .or_else(|| finished_indirect_probe(run, messages))
+        .or_else(|| latest_probe(run, messages))
+}
+
+/// True if the selected member is the prober or the target, or if no member is selected.
+fn matches_selection(run: &DiagramSource<'_>, id: ProbeId) -> bool {
+    run.selected.is_none_or(|selected| selected == id.prober || selected == id.target)
+}
+
+fn is_open(run: &DiagramSource<'_>, id: ProbeId) -> bool {
+    open_probe(run, id.prober).is_some_and(|(open, _)| open == id)
+}
+
+/// An open probe that has asked helpers. The selected member's own comes first.
+fn open_indirect_probe(run: &DiagramSource<'_>) -> Option<ProbeId> {
+    let probers = run.selected.into_iter().chain(run.nodes());
+    let mut open = probers.filter_map(|prober| open_probe(run, prober));
+    let (id, _) = open.find(|&(id, is_indirect)| is_indirect && matches_selection(run, id))?;
+    Some(id)
+}
+
+/// The latest finished indirect probe that is its prober's last, or whose target is still
+/// suspected.
+fn finished_indirect_probe(
+    run: &DiagramSource<'_>,
+    messages: &[(&Transit, &Message)],
+) -> Option<ProbeId> {
     for (transit, message) in messages.iter().rev() {
-        if let Body::PingRequest { sequence, target } = message.body
-            && let Some(state) = cluster.volatile(transit.from)
-            && (state.suspicions.contains_key(&target) || state.probe_count == sequence)
+        let Body::PingRequest { sequence, target } = message.body else { continue };
+        let Some(prober) = run.cluster::<Swim>().volatile(transit.from) else { continue };
+        let id = ProbeId { prober: transit.from, target, sequence };
+        let still_matters =
+            prober.suspicions.contains_key(&target) || prober.probe_count == sequence;
+
+        // A restart resets the sequence numbers, so an old request can match a new, open probe.
+        if still_matters
+            && matches_selection(run, id)
+            && !is_open(run, id)
+            && first_ping(messages, id).is_some()
         {
-            let id = ProbeId { prober: transit.from, target, sequence };
-            // A restart resets the sequence numbers, so an old request can match a new probe.
-            let is_over = open_probe(run, id.prober).is_none_or(|(open, _)| open != id);
-            if is_wanted(id) && is_over && first_ping(messages, id).is_some() {
-                return Some(id);
-            }
+            return Some(id);
         }
     }
-    let followed =
-        run.selected.or_else(|| run.nodes().find(|node| cluster.volatile(*node).is_some()))?;
-    if let Some((id, _)) = open_probe(run, followed) {
+    None
+}
+
+/// The open or else the latest probe of the selected or first running member.
+fn latest_probe(run: &DiagramSource<'_>, messages: &[(&Transit, &Message)]) -> Option<ProbeId> {
+    let is_running = |node: &NodeId| run.cluster::<Swim>().volatile(*node).is_some();
+    let prober = run.selected.or_else(|| run.nodes().find(is_running))?;
+    if let Some((id, _)) = open_probe(run, prober) {
         return Some(id);
     }
-    let mut sent = messages.iter().rev().filter(|(transit, _)| transit.from == followed);
+    let mut sent = messages.iter().rev().filter(|(transit, _)| transit.from == prober);
     sent.find_map(|(transit, message)| started_probe(transit, message))
 }
 
+/// The messages and the outcome of one probe.
 fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
     let messages = run.messages::<Message>();
-    let id @ ProbeId { prober, target, sequence: number } = notable_probe(run, &messages)?;
-    let is_open = open_probe(run, prober).is_some_and(|(open, _)| open == id);
+    let id @ ProbeId { prober, target, .. } = notable_probe(run, &messages)?;
     let start = first_ping(&messages, id).map_or(run.state.now, |ping| ping.sent_at);
-    let related = messages.iter().filter(|(transit, message)| {
-        let probe = match message.body {
-            Body::Ping { sequence, origin } => (origin.unwrap_or(transit.from), sequence),
-            Body::Ack { sequence, origin } => (origin.unwrap_or(transit.to), sequence),
-            Body::PingRequest { sequence, .. } => (transit.from, sequence),
-            Body::Nack { sequence } => (transit.to, sequence),
-            Body::Gossip | Body::PushPull { .. } => return false,
-        };
-        probe == (prober, number) && transit.sent_at >= start
-    });
-    let related: Vec<_> = related.map(|&(transit, _)| transit).collect();
-    let mut nodes = vec![(prober, tr!(run, "prober").to_owned())];
-    nodes.extend(
-        related
-            .iter()
-            .filter(|transit| transit.to != target)
-            .map(|transit| (transit.to, tr!(run, "helper").to_owned())),
-    );
-    nodes.push((target, tr!(run, "target").to_owned()));
+
+    let related: Vec<_> = messages
+        .iter()
+        .filter(|(transit, message)| transit.sent_at >= start && is_part_of(id, transit, message))
+        .map(|&(transit, _)| transit)
+        .collect();
+    let outcome = run.steps.iter().copied().find(|step| step.at > start && ends_probe(step, id));
+
     let title = tr!(run, "{prober}'s probe of {target}");
-    let outcome = run.steps.iter().copied().find(|step| {
-        let ends = step.fired.is(&rules::IS_ANSWERED)
-            || step.fired.is(&rules::IS_REACHED)
-            || step.fired.is(&rules::IS_NOT_ANSWERED);
-        ends && step.node == prober
-            && step.at > start
-            && step.fired.argument("target") == Some(target.into())
-    });
-    let mut figure = run.lanes(nodes, &related, &[]);
+    let panel = Panel::new("probe", title, probe_lanes(run, id, &related));
+    Some(panel.narrating(run, outcome).past_unless(is_open(run, id)))
+}
+
+/// True if a message has the probe's prober and sequence number. A helper's Ping and the Ack for it
+/// name the prober as their origin.
+fn is_part_of(id: ProbeId, transit: &Transit, message: &Message) -> bool {
+    let (prober, sequence) = match message.body {
+        Body::Ping { sequence, origin } => (origin.unwrap_or(transit.from), sequence),
+        Body::Ack { sequence, origin } => (origin.unwrap_or(transit.to), sequence),
+        Body::PingRequest { sequence, .. } => (transit.from, sequence),
+        Body::Nack { sequence } => (transit.to, sequence),
+        Body::Gossip | Body::PushPull { .. } => return false,
+    };
+    prober == id.prober && sequence == id.sequence
+}
+
+fn ends_probe(step: &Step, id: ProbeId) -> bool {
+    let is_outcome = step.fired.is(&rules::IS_ANSWERED)
+        || step.fired.is(&rules::IS_REACHED)
+        || step.fired.is(&rules::IS_NOT_ANSWERED);
+    is_outcome && step.node == id.prober && step.fired.argument("target") == Some(id.target.into())
+}
+
+/// The lanes of the prober, its helpers and the target, in that order.
+fn probe_lanes(run: &DiagramSource<'_>, id: ProbeId, messages: &[&Transit]) -> Figure {
+    let mut nodes = vec![(id.prober, tr!(run, "prober").to_owned())];
+    for transit in messages.iter().filter(|transit| transit.to != id.target) {
+        nodes.push((transit.to, tr!(run, "helper").to_owned()));
+    }
+    nodes.push((id.target, tr!(run, "target").to_owned()));
+
+    let mut figure = run.lanes(nodes, messages, &[]);
     if let Figure::Lanes(lanes) = &mut figure {
         // The piggybacked updates have no bearing on the probe.
         for arrow in &mut lanes.arrows {
             arrow.name.clone_into(&mut arrow.label);
         }
     }
-    Some(Panel::new("probe", title, figure).narrating(run, outcome).past_unless(is_open))
+    figure
 }
 
 /// The latest change that a message made to a membership list.
@@ -283,39 +326,55 @@ fn undetected_failure(run: &DiagramSource<'_>) -> Option<NodeId> {
 
 /// The stages in the detection of a crash or pause that is in progress, or else of the latest one.
 fn detection(run: &DiagramSource<'_>) -> Option<Panel> {
-    let last_change = |node| run.record.roles(node).next_back();
-    let current = undetected_failure(run);
-    let down =
-        run.nodes().filter(|node| last_change(*node).is_some_and(|it| it.status != Status::Up));
-    let member = current.or_else(|| down.max_by_key(|node| last_change(*node).map(|it| it.at)))?;
-    let since = last_change(member).map_or(run.state.now, |change| change.at);
-    let steps =
-        run.steps.iter().filter(|step| step.at >= since && subject(&step.fired) == Some(member));
-    let suspected = steps.clone().find(|step| step.fired.is(&rules::SUSPECTS));
-    let declared = steps.clone().find(|step| step.fired.is(&rules::DECLARES_DEAD));
+    let undetected = undetected_failure(run);
+    let member = undetected.or_else(|| latest_failure(run))?;
+    let failed_at = run.record.roles(member).next_back().map_or(run.state.now, |change| change.at);
+
+    let mut steps = run.steps.clone();
+    steps.retain(|step| step.at >= failed_at && subject(&step.fired) == Some(member));
+    let suspected = steps.iter().find(|step| step.fired.is(&rules::SUSPECTS));
+    let declared = steps.iter().find(|step| step.fired.is(&rules::DECLARES_DEAD));
+
     let status = run.status_name(run.cluster::<Swim>().status(member));
-    let mut events = vec![(since, format!("{member} {status}"))];
-    events
-        .extend(suspected.map(|Step { at, node, .. }| (*at, tr!(run, "{node} suspects {member}"))));
-    events.extend(
-        declared.map(|Step { at, node, .. }| (*at, tr!(run, "{node} declares {member} dead"))),
-    );
-    let panel = Panel::timeline(run, tr!(run, "Detecting {member}'s failure"), events)
-        .past_unless(current.is_some());
-    let Some(Step { node, .. }) = declared.or(suspected) else { return Some(panel) };
-    let timeouts = steps
-        .filter(|step| step.node == *node)
+    let mut events = vec![(failed_at, format!("{member} {status}"))];
+    if let Some(Step { at, node, .. }) = suspected {
+        events.push((*at, tr!(run, "{node} suspects {member}")));
+    }
+    if let Some(Step { at, node, .. }) = declared {
+        events.push((*at, tr!(run, "{node} declares {member} dead")));
+    }
+
+    let mut panel = Panel::timeline(run, tr!(run, "Detecting {member}'s failure"), events);
+    if let Some(latest_stage) = declared.or(suspected) {
+        panel.verdict = suspicion_timeout(run, &steps, latest_stage.node);
+    }
+    Some(panel.past_unless(undetected.is_some()))
+}
+
+/// Of the members that are down, the one that went down last.
+fn latest_failure(run: &DiagramSource<'_>) -> Option<NodeId> {
+    let (member, _) = run
+        .nodes()
+        .filter_map(|node| Some((node, run.record.roles(node).next_back()?)))
+        .filter(|(_, change)| change.status != Status::Up)
+        .max_by_key(|(_, change)| change.at)?;
+    Some(member)
+}
+
+/// How confirmations have changed a node's suspicion timeout during `steps`.
+fn suspicion_timeout(run: &DiagramSource<'_>, steps: &[&Step], node: NodeId) -> Option<Tile> {
+    let mut suspicions = steps
+        .iter()
+        .filter(|step| step.node == node)
         .filter_map(|step| step.note.downcast_ref::<Snapshot>()?.suspicion);
-    let timeouts: Vec<_> = timeouts.collect();
-    let verdict = timeouts.first().zip(timeouts.last()).map(|(first, (count, last))| {
-        let [first, last] = [first.1, *last].map(format_duration);
-        Tile::new(Look::Solid(Tone::Request), tr!(run, "{node}'s suspicion timeout: {last}")).note(
-            tr!(
-                run,
-                "initially {first}; {count} confirmation"
-                    | "initially {first}; {count} confirmations",
-            ),
-        )
-    });
-    Some(Panel { verdict, ..panel })
+    let (_, first_timeout) = suspicions.clone().next()?;
+    let (count, last_timeout) = suspicions.next_back()?;
+
+    let [first, last] = [first_timeout, last_timeout].map(format_duration);
+    let text = tr!(run, "{node}'s suspicion timeout: {last}");
+    let note = tr!(
+        run,
+        "initially {first}; {count} confirmation" | "initially {first}; {count} confirmations",
+    );
+    Some(Tile::new(Look::Solid(Tone::Request), text).note(note))
 }
