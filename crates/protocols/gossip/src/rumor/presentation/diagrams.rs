@@ -9,7 +9,7 @@ use quorate_core::status::ProtocolStatus;
 use quorate_core::time::SECOND;
 use quorate_core::{
     Axis, Chart, Compartment, NodeId, Origin, Role, RuleFired, Scale, Series, SortedMap, SortedSet,
-    Stroke, Tick, Tone, phrase, tr,
+    Stroke, Text, Tick, Tone, phrase, tr,
 };
 
 use super::rules;
@@ -50,16 +50,23 @@ fn name(run: &DiagramSource<'_>, compartment: Compartment) -> &'static str {
     }
 }
 
-/// The times at which each site that has the latest rumor received it and stopped spreading it.
-fn infections(run: &DiagramSource<'_>) -> Vec<(Tick, Option<Tick>)> {
+/// The times at which a site received the latest rumor and stopped spreading it.
+struct Infection {
+    start: Tick,
+    stop: Option<Tick>,
+}
+
+/// The infection of each site that has the latest rumor.
+fn infections(run: &DiagramSource<'_>) -> Vec<Infection> {
     let Some(propagation) = run.propagation else { return Vec::new() };
     let infection = |node| {
-        let start = propagation.arrivals().iter().find(|it| it.node == node)?.at;
-        match propagation.compartment(node) {
-            Compartment::Susceptible => None,
-            Compartment::Infective => Some((start, None)),
-            Compartment::Removed => Some((start, Some(stop_time(run, node, start)))),
-        }
+        let start = propagation.arrivals().iter().find(|arrival| arrival.node == node)?.at;
+        let stop = match propagation.compartment(node) {
+            Compartment::Susceptible => return None,
+            Compartment::Infective => None,
+            Compartment::Removed => Some(stop_time(run, node, start)),
+        };
+        Some(Infection { start, stop })
     };
     run.nodes().filter_map(infection).collect()
 }
@@ -75,60 +82,96 @@ fn stop_time(run: &DiagramSource<'_>, node: NodeId, start: Tick) -> Tick {
     stop.map_or(start, |step| step.at.max(start))
 }
 
-/// The spread of the latest rumor, which is also what the cluster view and the narration follow.
-fn curve(run: &DiagramSource<'_>) -> Panel {
-    let seconds = |tick: Tick| tick as f64 / SECOND as f64;
-    let (infections, total) = (infections(run), run.state.processes.len());
-    let changes = infections.iter().flat_map(|(start, stop)| stop.iter().chain([start])).copied();
-    let start = changes.clone().min().unwrap_or(0) / SECOND * SECOND;
-    let end = (changes.clone().max().unwrap_or(0) / SECOND + 1) * SECOND;
-    let now = if run.time.has_reached(end) { end } else { run.time.now() };
-    let times: SortedSet<Tick> = changes.chain([start, now]).collect();
-    let count = |compartment, at: Tick| {
-        let reached = infections.iter().filter(|it| it.0 <= at).count();
-        let stopped = infections.iter().filter(|it| it.1.is_some_and(|stop| stop <= at)).count();
+/// The course of the latest rumor.
+struct Epidemic {
+    infections: Vec<Infection>,
+    sites: usize,
+    /// The whole seconds that enclose all changes, which are the bounds of the time axis.
+    start: Tick,
+    end: Tick,
+    /// The time up to which the curves are drawn.
+    now: Tick,
+    /// The times of the curves' corners: `start`, every change, and `now`.
+    corners: SortedSet<Tick>,
+}
+
+impl Epidemic {
+    fn of(run: &DiagramSource<'_>) -> Self {
+        let infections = infections(run);
+        let changes = infections
+            .iter()
+            .flat_map(|infection| infection.stop.into_iter().chain([infection.start]));
+        let start = changes.clone().min().unwrap_or(0) / SECOND * SECOND;
+        let end = (changes.clone().max().unwrap_or(0) / SECOND + 1) * SECOND;
+        let now = if run.time.has_reached(end) { end } else { run.time.now() };
+        let corners = changes.chain([start, now]).collect();
+        Self { infections, sites: run.state.processes.len(), start, end, now, corners }
+    }
+
+    /// The number of sites in a state at a time.
+    fn count(&self, compartment: Compartment, at: Tick) -> usize {
+        let reached = self.infections.iter().filter(|infection| infection.start <= at).count();
+        let stops = self.infections.iter().filter_map(|infection| infection.stop);
+        let stopped = stops.filter(|stop| *stop <= at).count();
         match compartment {
-            Compartment::Susceptible => total - reached,
+            Compartment::Susceptible => self.sites - reached,
             Compartment::Infective => reached - stopped,
             Compartment::Removed => stopped,
         }
-    };
-    let series = CURVES.map(|(compartment, role, group)| {
-        let steps = times.iter().flat_map(|&at| {
-            [at.saturating_sub(1), at].map(|it| (seconds(at), count(compartment, it) as f64))
-        });
-        Series {
+    }
+
+    /// A step curve. At each corner but the first, it jumps from the count of the previous tick.
+    fn points(&self, compartment: Compartment) -> Vec<(f64, f64)> {
+        let mut points = Vec::new();
+        for &at in self.corners.iter() {
+            if !points.is_empty() {
+                points.push((seconds(at), self.count(compartment, at - 1) as f64));
+            }
+            points.push((seconds(at), self.count(compartment, at) as f64));
+        }
+        points
+    }
+
+    fn chart(&self, title: Text) -> Chart {
+        let series = CURVES.map(|(compartment, role, group)| Series {
             name: role.label.text(),
             origin: Origin::Measured,
             stroke: Stroke::Straight,
             group,
-            points: steps.skip(1).collect(),
+            points: self.points(compartment),
+        });
+        let axis =
+            |label, unit, bounds| Axis { label, unit, scale: Scale::Linear, bounds: Some(bounds) };
+        Chart {
+            title,
+            x_axis: axis(phrase!("Time"), "s", (seconds(self.start), seconds(self.end))),
+            y_axis: axis(phrase!("Nodes"), "", (0.0, self.sites as f64)),
+            series: series.into(),
         }
-    });
-    let axis =
-        |label, unit, bounds| Axis { label, unit, scale: Scale::Linear, bounds: Some(bounds) };
+    }
+}
+
+fn seconds(tick: Tick) -> f64 {
+    tick as f64 / SECOND as f64
+}
+
+/// The spread of the latest rumor, which is also what the cluster view and the narration follow.
+fn curve(run: &DiagramSource<'_>) -> Panel {
+    let epidemic = Epidemic::of(run);
     let title = phrase!("Epidemic curve");
-    let chart = Chart {
-        title: title.text(),
-        x_axis: axis(phrase!("Time"), "s", (seconds(start), seconds(end))),
-        y_axis: axis(phrase!("Nodes"), "", (0.0, total as f64)),
-        series: series.into(),
-    };
     let series_names = CURVES.map(|(compartment, role, _)| {
-        tr!(
-            run,
-            "{label} ({detail})",
-            label = name(run, compartment),
-            detail = run.word(role.label)
-        )
+        let label = name(run, compartment);
+        let detail = run.word(role.label);
+        tr!(run, "{label} ({detail})")
     });
     let plot = Plot {
         series_names: series_names.into(),
-        compartments: CURVES.map(|it| it.0).into(),
-        ..Plot::new(chart)
+        compartments: CURVES.map(|(compartment, ..)| compartment).into(),
+        ..Plot::new(epidemic.chart(title.text()))
     };
     let panel = Panel::new("curve", run.word(title), Figure::Plot(Box::new(plot)))
         .priority(PanelPriority::Main);
+
     let Some(ProtocolStatus::Dissemination(status)) = (run.status)() else { return panel };
     let Some(latest) = status.latest else { return panel };
     let verdict = tr!(
@@ -136,54 +179,81 @@ fn curve(run: &DiagramSource<'_>) -> Panel {
         "{count} of {total} running nodes reached, {infective} still spreading",
         count = latest.holders,
         total = status.members,
-        infective = count(Compartment::Infective, now)
+        infective = epidemic.count(Compartment::Infective, epidemic.now)
     );
     panel.verdict(Tone::Neutral, verdict)
+}
+
+/// A site in its role as the initiator of contacts. A site that pushes opens with a rumor and gets
+/// feedback. A site that pulls opens with a Pull and gets rumors.
+#[derive(Clone, Copy)]
+struct Initiator {
+    node: NodeId,
+    pulls: bool,
+}
+
+impl Initiator {
+    /// True if the message opens a contact. The rumors that a pulling site sends are responses.
+    fn is_opening(self, (transit, message): &(&Transit, &Message)) -> bool {
+        transit.from == self.node
+            && matches!((message, self.pulls), (Message::Pull, true) | (Message::Rumor(_), false))
+    }
+
+    fn is_response(self, (transit, message): &(&Transit, &Message)) -> bool {
+        transit.to == self.node
+            && matches!(
+                (message, self.pulls),
+                (Message::Rumor(_), true) | (Message::Feedback { .. }, false)
+            )
+    }
+
+    /// The partner of a contact whose opening or response is in flight.
+    fn current_partner(self, run: &DiagramSource<'_>) -> Option<NodeId> {
+        if let Some((opening, _)) = run.messages_in_flight().find(|sent| self.is_opening(sent)) {
+            return Some(opening.to);
+        }
+        let (response, _) = run.messages_in_flight().find(|sent| self.is_response(sent))?;
+        Some(response.from)
+    }
+
+    /// True if a message may belong to a contact with `partner`. Feedback belongs with the rumor
+    /// that it answers, and the partner's own messages count only if the initiator pulls.
+    fn is_exchanged_with(self, partner: NodeId, (transit, message): &(&Transit, &Message)) -> bool {
+        let direction = match message {
+            Message::Feedback { .. } => (transit.to, transit.from),
+            _ => (transit.from, transit.to),
+        };
+        direction == (self.node, partner) || (self.pulls && direction == (partner, self.node))
+    }
 }
 
 /// The contact that the selected or first site is making, or else its latest one.
 fn contact(run: &DiagramSource<'_>) -> Option<Panel> {
     let node = run.selected.unwrap_or(NodeId::new(0));
     let pulls = Settings::of(run.cluster::<RumorMongering>().parameters_of(node)).mode.pulls();
-    // A site that pulls also sends rumors in response to its peers' contacts.
-    let is_opening = |(transit, message): &(&Transit, &Message)| {
-        transit.from == node
-            && matches!((message, pulls), (Message::Pull, true) | (Message::Rumor(_), false))
-    };
-    let is_response = |(transit, message): &(&Transit, &Message)| {
-        transit.to == node
-            && matches!(
-                (message, pulls),
-                (Message::Rumor(_), true) | (Message::Feedback { .. }, false)
-            )
-    };
-    let current = match run.messages_in_flight().find(is_opening) {
-        Some((opening, _)) => Some(opening.to),
-        None => run.messages_in_flight().find(is_response).map(|(response, _)| response.from),
-    };
+    let initiator = Initiator { node, pulls };
+
     let messages = run.messages::<Message>();
-    let first = messages.iter().copied().rfind(is_opening).map(|(transit, _)| transit);
-    let partner = first.map(|transit| transit.to).or(current)?;
-    let start = first.map_or(0, |transit| transit.sent_at);
-    let related = messages.iter().filter(|(transit, message)| {
-        let link = if matches!(message, Message::Feedback { .. }) {
-            (transit.to, transit.from)
-        } else {
-            (transit.from, transit.to)
-        };
-        transit.sent_at >= start && (link == (node, partner) || pulls && link == (partner, node))
-    });
-    let related: Vec<_> = related.map(|&(transit, _)| transit).collect();
+    let current_partner = initiator.current_partner(run);
+    let (partner, start) = match messages.iter().rfind(|sent| initiator.is_opening(sent)) {
+        Some((opening, _)) => (opening.to, opening.sent_at),
+        // The opening has left the record.
+        None => (current_partner?, 0),
+    };
+    let related: Vec<_> = messages
+        .iter()
+        .filter(|sent| initiator.is_exchanged_with(partner, sent))
+        .map(|&(transit, _)| transit)
+        .filter(|transit| transit.sent_at >= start)
+        .collect();
+
     let outcome = run.latest(&|step| {
         let stops = step.node == node && step.at > start && step.fired.is(&rules::LOSES_INTEREST);
         stops || related.iter().any(|transit| transit.fate == Fate::Delivered(step.event))
     });
     let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &related, &[]);
-    Some(
-        Panel::new("contact", tr!(run, "{node} contacts {partner}"), lanes)
-            .narrating(run, outcome)
-            .past_unless(current == Some(partner)),
-    )
+    let panel = Panel::new("contact", tr!(run, "{node} contacts {partner}"), lanes);
+    Some(panel.narrating(run, outcome).past_unless(current_partner == Some(partner)))
 }
 
 fn rumors(run: &DiagramSource<'_>) -> Panel {
