@@ -305,61 +305,68 @@ fn possible_quorums(
     read: Option<&Access<'_>>,
 ) -> Option<Panel> {
     const ROWS_MAX: usize = 6;
-    let size = u32::from(Settings::of(run.state.parameters).r);
-    let subset = |bits: u32| {
-        replicas
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| bits >> *index & 1 == 1)
-            .map(|(_, replica)| replica)
-            .collect()
-    };
-    let mut quorums: Vec<NodeSet> =
-        (0..1_u32 << replicas.len()).filter(|bits| bits.count_ones() == size).map(subset).collect();
-    quorums.sort_by_key(|quorum| intersection(*quorum, write.quorum).len());
-    let nodes: Vec<_> = intersection(replicas, write.quorum)
-        .iter()
-        .chain(replicas.difference(write.quorum).iter())
-        .collect();
-    let columns = nodes.iter().map(|node| {
-        let group = if write.quorum.contains(*node) {
-            tr!(run, "write quorum").to_owned()
-        } else {
-            String::new()
-        };
-        Header { group, ..Header::new(node, node.to_string()) }
+    let overlap = |quorum: &NodeSet| intersection(*quorum, write.quorum).len();
+    let mut quorums = subsets(replicas, u32::from(Settings::of(run.state.parameters).r));
+    if quorums.is_empty() {
+        return None;
+    }
+    quorums.sort_by_key(overlap);
+
+    // The members of the write quorum come first, under a common heading.
+    let written = intersection(replicas, write.quorum);
+    let nodes: Vec<_> = written.iter().chain(replicas.difference(write.quorum).iter()).collect();
+    let columns = nodes.iter().map(|&node| {
+        let group = if written.contains(node) { tr!(run, "write quorum") } else { "" };
+        Header { group: group.to_owned(), ..Header::new(node, node.to_string()) }
     });
-    let rows = quorums.iter().take(ROWS_MAX).map(|quorum| {
-        let id: String = quorum.iter().map(|replica| replica.to_string()).collect();
-        let is_actual = read.is_some_and(|read| read.end.is_some() && read.quorum == *quorum);
-        let note = if is_actual { tr!(run, "this read").to_owned() } else { String::new() };
-        let tiles =
-            nodes.iter().map(|node| match (quorum.contains(*node), write.quorum.contains(*node)) {
-                (true, true) => {
-                    Tile::new(Look::Solid(Tone::Success), tr!(run, "overlap").to_owned())
-                        .symbol("✓")
-                }
-                (true, false) => Tile::new(Look::Plain, tr!(run, "read").to_owned()).symbol("–"),
-                (false, _) => Tile::default(),
-            });
-        Row::new(Header::new(id, names(quorum.iter())).note(note), tiles)
+    let rows = quorums.iter().take(ROWS_MAX).map(|&quorum| {
+        let tiles = nodes.iter().map(|&node| overlap_tile(run, node, quorum, written));
+        Row::new(read_quorum_header(run, quorum, read), tiles)
     });
-    let omitted_rows = quorums.len().saturating_sub(ROWS_MAX);
     let matrix = Matrix {
         columns: columns.collect(),
         rows: rows.collect(),
-        omitted_rows,
+        omitted_rows: quorums.len().saturating_sub(ROWS_MAX),
         ..Matrix::default()
     };
-    let panel =
-        Panel::new("quorums", tr!(run, "Possible read quorums").to_owned(), Figure::Matrix(matrix))
-            .past();
+
     let total = quorums.len();
-    let misses =
-        quorums.iter().filter(|quorum| intersection(**quorum, write.quorum).is_empty()).count();
+    let misses = quorums.iter().filter(|quorum| overlap(quorum) == 0).count();
     let tone = if misses == 0 { Tone::Success } else { Tone::Rejection };
-    (total > 0)
-        .then(|| panel.verdict(tone, tr!(run, "Quorums without overlap: {misses} of {total}")))
+    let title = tr!(run, "Possible read quorums").to_owned();
+    let panel = Panel::new("quorums", title, Figure::Matrix(matrix)).past();
+    Some(panel.verdict(tone, tr!(run, "Quorums without overlap: {misses} of {total}")))
+}
+
+/// All subsets with `size` members. Bit `i` of a mask selects the `i`th of the nodes.
+fn subsets(nodes: NodeSet, size: u32) -> Vec<NodeSet> {
+    let subset = |mask: u32| {
+        let selected = nodes.iter().enumerate().filter(|(index, _)| mask >> *index & 1 == 1);
+        selected.map(|(_, node)| node).collect()
+    };
+    (0..1_u32 << nodes.len()).filter(|mask| mask.count_ones() == size).map(subset).collect()
+}
+
+/// Names a read quorum, and points it out if `read` completed with it.
+fn read_quorum_header(
+    run: &DiagramSource<'_>,
+    quorum: NodeSet,
+    read: Option<&Access<'_>>,
+) -> Header {
+    let id: String = quorum.iter().map(|replica| replica.to_string()).collect();
+    let is_actual = read.is_some_and(|read| read.end.is_some() && read.quorum == quorum);
+    let note = if is_actual { tr!(run, "this read") } else { "" };
+    Header::new(id, names(quorum.iter())).note(note.to_owned())
+}
+
+fn overlap_tile(run: &DiagramSource<'_>, node: NodeId, read: NodeSet, written: NodeSet) -> Tile {
+    match (read.contains(node), written.contains(node)) {
+        (true, true) => {
+            Tile::new(Look::Solid(Tone::Success), tr!(run, "overlap").to_owned()).symbol("✓")
+        }
+        (true, false) => Tile::new(Look::Plain, tr!(run, "read").to_owned()).symbol("–"),
+        (false, _) => Tile::default(),
+    }
 }
 
 fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {
