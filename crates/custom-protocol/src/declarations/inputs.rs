@@ -45,6 +45,8 @@ pub(crate) enum Number {
     Function(String),
 }
 
+const ZERO: Number = Number::Constant(0);
+
 fn label(value: &Value) -> Result<Localized, Localized> {
     text(value, NAME_CHARACTERS_MAX)
 }
@@ -104,41 +106,26 @@ pub(super) fn initial(value: &Value, code: &Outline) -> Result<Vec<DeclaredInput
     })
 }
 
+/// Parses an input, which is the membership in a set, one of several options, or a number.
 fn input(map: &Value, code: &Outline, is_set: bool) -> Result<DeclaredInput, Localized> {
-    let number = |value: &Value, parameters: &str| match value.as_str() {
-        Some(name) if code.has_function(name, parameters.len().min(1)) => {
-            Ok(Number::Function(name.to_owned()))
-        }
-        Some(name) => {
-            let signature = format!("{name}({parameters})");
-            Err(localized!("requires `fn {signature}`"))
-        }
-        None => Ok(Number::Constant(integer(value, -INPUT_MAX..=INPUT_MAX)? as i32)),
-    };
-    let default = || optional(map, "value", |it| number(it, "node"));
-    let up_to = |max, default| [Number::Constant(0), Number::Constant(max), default];
     let (kind, numbers) = if is_set {
-        (Kind::Member, up_to(1, default()?.unwrap_or(Number::Constant(0))))
-    } else if let Some(options) = optional(map, "options", |it| list(it, identifier))? {
-        let indexes: Vec<_> = options.iter().map(String::as_str).zip(0..).collect();
-        if options.is_empty() {
-            return Err(localized!("must not be empty").within("options"));
-        }
-        let default = optional(map, "value", |it| choice(it, &indexes))?.unwrap_or(0);
-        let numbers = up_to(options.len() as i32 - 1, Number::Constant(default));
+        // A member has the value 1, and any other node 0.
+        let default = declared_default(map, code)?.unwrap_or(ZERO);
+        (Kind::Member, [ZERO, Number::Constant(1), default])
+    } else if let Some(options) = optional(map, "options", |value| list(value, identifier))? {
+        let numbers = option_indexes(map, &options)?;
         (Kind::Options(options), numbers)
     } else {
-        let min = optional(map, "min", |it| number(it, ""))?.unwrap_or(Number::Constant(0));
-        let max = field(map, "max", |it| match min {
-            Number::Constant(min) if it.as_str().is_none() => {
-                Ok(Number::Constant(integer(it, min.into()..=INPUT_MAX)? as i32))
-            }
-            _ => number(it, ""),
-        })?;
-        let lowest = if let Number::Constant(min) = min { min } else { 0 };
+        let (min, max) = bounds(map, code)?;
         let kind = if field(map, "distinct", flag)? { Kind::Distinct } else { Kind::Number };
-        (kind, [min, max, default()?.unwrap_or(Number::Constant(lowest))])
+        let default = match (declared_default(map, code)?, &min) {
+            (Some(default), _) => default,
+            (None, Number::Constant(min)) => Number::Constant(*min),
+            (None, Number::Function(_)) => ZERO,
+        };
+        (kind, [min, max, default])
     };
+
     Ok(DeclaredInput {
         id: field(map, "id", identifier)?,
         text: field(map, "text", label)?,
@@ -146,4 +133,43 @@ fn input(map: &Value, code: &Outline, is_set: bool) -> Result<DeclaredInput, Loc
         numbers,
         is_randomized: optional(map, "random", flag)?.unwrap_or(true),
     })
+}
+
+/// The indexes of the first, the last and the default option.
+fn option_indexes(map: &Value, options: &[String]) -> Result<[Number; 3], Localized> {
+    if options.is_empty() {
+        return Err(localized!("must not be empty").within("options"));
+    }
+    let indexes: Vec<_> = options.iter().map(String::as_str).zip(0..).collect();
+    let default = optional(map, "value", |value| choice(value, &indexes))?.unwrap_or(0);
+    Ok([0, options.len() as i32 - 1, default].map(Number::Constant))
+}
+
+/// Parses `min` and `max`. Their order can be checked only if both are constants.
+fn bounds(map: &Value, code: &Outline) -> Result<(Number, Number), Localized> {
+    let min = optional(map, "min", |value| number(value, code, None))?.unwrap_or(ZERO);
+    let max = field(map, "max", |value| match min {
+        Number::Constant(min) if value.as_str().is_none() => {
+            Ok(Number::Constant(integer(value, min.into()..=INPUT_MAX)? as i32))
+        }
+        _ => number(value, code, None),
+    })?;
+    Ok((min, max))
+}
+
+/// Parses `value`, which may differ from node to node.
+fn declared_default(map: &Value, code: &Outline) -> Result<Option<Number>, Localized> {
+    optional(map, "value", |value| number(value, code, Some("node")))
+}
+
+/// Parses a constant, or the name of a function that takes the given parameter.
+fn number(value: &Value, code: &Outline, parameter: Option<&str>) -> Result<Number, Localized> {
+    let Some(name) = value.as_str() else {
+        return Ok(Number::Constant(integer(value, -INPUT_MAX..=INPUT_MAX)? as i32));
+    };
+    if !code.has_function(name, usize::from(parameter.is_some())) {
+        let signature = format!("{name}({})", parameter.unwrap_or_default());
+        return Err(localized!("requires `fn {signature}`"));
+    }
+    Ok(Number::Function(name.to_owned()))
 }
