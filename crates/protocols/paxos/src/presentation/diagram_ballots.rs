@@ -114,6 +114,7 @@ impl Ballot<'_> {
         (voters.len() >= self.quorum || !self.learners.is_empty()).then_some(value)
     }
 
+    /// An acceptor's furthest step in this ballot: a vote, a promise or a rejection.
     fn tile(&self, run: &DiagramSource<'_>, node: NodeId) -> Tile {
         if let Some(vote) = self.vote(node) {
             let look = if self.chosen(run) == Some(vote) {
@@ -121,96 +122,142 @@ impl Ballot<'_> {
             } else {
                 Look::Pending(Tone::Leader)
             };
-            let value = value_name(run, &vote);
-            let tile = Tile::new(look, (self.vote_text)(run, &chip(&value))).symbol(value);
-            return Tile { request: Some(vote.id), ..tile };
+            return self.vote_tile(run, look, &vote).symbol(value_name(run, &vote));
         }
+
         if let Some((_, vote)) = self.cast_votes.iter().find(|&&(voter, _)| voter == node) {
-            let value = value_name(run, vote);
-            let text = (self.vote_text)(run, &chip(&value));
-            let tile = Tile::new(Look::Pending(Tone::Neutral), text)
+            return self
+                .vote_tile(run, Look::Pending(Tone::Neutral), vote)
                 .note(tr!(run, "not on disk").to_owned())
-                .symbol(format!("({value})"));
-            return Tile { request: Some(vote.id), ..tile };
+                .symbol(format!("({})", value_name(run, vote)));
         }
-        let promise = self.messages.iter().find_map(|(transit, act)| match act {
-            Act::Promise(report) if transit.from == node => Some(report),
-            _ => None,
-        });
-        let request = self.messages.iter().rfind(|(transit, act)| {
-            transit.to == node
-                && transit.fate != Fate::InFlight
-                && matches!(act, Act::Prepare | Act::Accept)
-        });
-        let lost = request
-            .filter(|(transit, _)| transit.fate == Fate::Lost)
-            .map(|(transit, _)| run.arrow(transit).name);
-        let lost = lost.map(|kind| tr!(run, "{kind} lost"));
-        let promised = |look| Tile {
-            request: self.request.filter(|_| look != Look::Quiet),
-            ..Tile::new(look, tr!(run, "promised").to_owned()).symbol("P")
-        };
-        match (promise, self.rejections.iter().rfind(|&&(acceptor, _)| acceptor == node), lost) {
-            (Some(_), Some((_, other)), _) if *other != self.header.id => {
-                promised(Look::Quiet).note(tr!(run, "then rejected").to_owned())
-            }
-            (Some(Some(report)), ..) => {
-                let vote = vote_name(run, report);
-                promised(Look::Plain).note(tr!(run, "had {vote}"))
-            }
-            (Some(None), _, lost) => promised(Look::Plain)
-                .note(lost.unwrap_or_else(|| tr!(run, "had no value").to_owned())),
-            (None, Some((_, other)), _) => {
-                Tile::new(Look::Quiet, tr!(run, "rejected" as paxos).to_owned())
-                    .note(tr!(run, "promised {other}"))
-                    .symbol("R")
-            }
-            (None, None, Some(lost)) => Tile::new(Look::Empty, lost).symbol("×"),
-            (None, None, None) => Tile::new(Look::Empty, ""),
+
+        if let Some(tile) = self.promise_tile(run, node) {
+            tile
+        } else if let Some(other) = self.rejected_for(node) {
+            Tile::new(Look::Quiet, tr!(run, "rejected" as paxos).to_owned())
+                .note(tr!(run, "promised {other}"))
+                .symbol("R")
+        } else if let Some(loss) = self.lost_request(run, node) {
+            Tile::new(Look::Empty, loss).symbol("×")
+        } else {
+            Tile::new(Look::Empty, "")
         }
     }
 
-    /// The ballot's outcome so far.
-    fn outcome(&self, run: &DiagramSource<'_>, is_overtaken: bool) -> Outcome {
-        let quorum = self.quorum;
-        let tile = |tone, text, note| Tile::new(Look::Solid(tone), text).note(note);
-        if let Some((command, set)) = self.tally(run) {
-            let value = value_name(run, &command);
-            let count = set.len();
-            let learners = names(&self.learners);
-            let note = if self.learners.is_empty() {
-                tr!(run, "needs {quorum}, has {count}")
-            } else {
-                tr!(run, "learned by {learners}")
-            };
-            let (tone, text) = match (count >= quorum, self.learners.is_empty()) {
-                (true, _) => (Tone::Success, tr!(run, "{value} is chosen")),
-                (false, false) => (Tone::Request, tr!(run, "taken as chosen").to_owned()),
-                (false, true) => (Tone::Leader, tr!(run, "{value}: no quorum")),
-            };
-            let name = (count >= quorum).then(|| tr!(run, "Quorum that chose {value}"));
-            // A chosen value has the color of the nodes that learn it.
-            let request = (count < quorum && self.learners.is_empty()).then_some(command.id);
-            return Outcome { caption: Tile { request, ..tile(tone, text, note) }, set, name };
+    fn vote_tile(&self, run: &DiagramSource<'_>, look: Look, vote: &Command) -> Tile {
+        let text = (self.vote_text)(run, &chip(value_name(run, vote)));
+        Tile { request: Some(vote.id), ..Tile::new(look, text) }
+    }
+
+    /// An acceptor's promise, if it sent one, with what it reported or why no vote followed.
+    fn promise_tile(&self, run: &DiagramSource<'_>, node: NodeId) -> Option<Tile> {
+        let report = self.messages.iter().find_map(|(transit, act)| match act {
+            Act::Promise(report) if transit.from == node => Some(report),
+            _ => None,
+        })?;
+        let promised = |look| Tile::new(look, tr!(run, "promised").to_owned()).symbol("P");
+
+        // Rejecting a duplicate Prepare of the same ballot does not revoke the promise.
+        if self.rejected_for(node).is_some_and(|other| other != self.header.id) {
+            return Some(promised(Look::Quiet).note(tr!(run, "then rejected").to_owned()));
         }
-        if is_overtaken {
-            let note = tr!(run, "by a higher number").to_owned();
-            let caption = tile(Tone::Neutral, tr!(run, "overtaken").to_owned(), note);
-            return Outcome { caption, set: Vec::new(), name: None };
-        }
-        let promises = self.messages.iter().filter(|(transit, act)| {
-            matches!(act, Act::Promise(_)) && transit.arrived_by(u64::MAX)
-        });
-        let set: Vec<_> = run
-            .nodes()
-            .filter(|node| promises.clone().any(|(transit, _)| transit.from == *node))
-            .collect();
-        let count = set.len();
-        let is_proposing = self.messages.iter().any(|(_, act)| matches!(act, Act::Accept));
-        let text = if is_proposing {
-            tr!(run, "awaiting votes").to_owned()
+
+        let note = if let Some(report) = report {
+            let vote = vote_name(run, report);
+            tr!(run, "had {vote}")
+        } else if let Some(loss) = self.lost_request(run, node) {
+            loss
         } else {
-            tr!(run, "preparing").to_owned()
+            tr!(run, "had no value").to_owned()
+        };
+        Some(Tile { request: self.request, ..promised(Look::Plain).note(note) })
+    }
+
+    /// The ballot that an acceptor had promised when it last rejected a request of this one.
+    fn rejected_for(&self, node: NodeId) -> Option<&str> {
+        let (_, promised) = self.rejections.iter().rfind(|&&(acceptor, _)| acceptor == node)?;
+        Some(promised)
+    }
+
+    /// Describes the loss of the latest request to an acceptor, ignoring those in flight.
+    fn lost_request(&self, run: &DiagramSource<'_>, node: NodeId) -> Option<String> {
+        let (request, _) = self.messages.iter().rfind(|(transit, act)| {
+            transit.to == node
+                && transit.fate != Fate::InFlight
+                && matches!(act, Act::Prepare | Act::Accept)
+        })?;
+        if request.fate != Fate::Lost {
+            return None;
+        }
+        let kind = run.arrow(request).name;
+        Some(tr!(run, "{kind} lost"))
+    }
+
+    /// The ballot's outcome so far. A ballot with votes never appears as overtaken.
+    fn outcome(&self, run: &DiagramSource<'_>, is_overtaken: bool) -> Outcome {
+        if let Some((value, voters)) = self.tally(run) {
+            self.outcome_of_votes(run, &value, voters)
+        } else if is_overtaken {
+            let caption = Tile::new(Look::Solid(Tone::Neutral), tr!(run, "overtaken").to_owned())
+                .note(tr!(run, "by a higher number").to_owned());
+            Outcome { caption, set: Vec::new(), name: None }
+        } else {
+            self.outcome_of_promises(run)
+        }
+    }
+
+    /// Says whether the value with the most votes is chosen, or only believed to be.
+    fn outcome_of_votes(
+        &self,
+        run: &DiagramSource<'_>,
+        command: &Command,
+        voters: Vec<NodeId>,
+    ) -> Outcome {
+        let value = value_name(run, command);
+        let quorum = self.quorum;
+        let count = voters.len();
+        let has_quorum = count >= quorum;
+        let is_learned = !self.learners.is_empty();
+
+        // A chosen value has the color of the nodes that learn it, and any other its request's.
+        let caption = if has_quorum {
+            Tile::new(Look::Solid(Tone::Success), tr!(run, "{value} is chosen"))
+        } else if is_learned {
+            Tile::new(Look::Solid(Tone::Request), tr!(run, "taken as chosen").to_owned())
+        } else {
+            let tile = Tile::new(Look::Solid(Tone::Leader), tr!(run, "{value}: no quorum"));
+            Tile { request: Some(command.id), ..tile }
+        };
+        let note = if is_learned {
+            let learners = names(&self.learners);
+            tr!(run, "learned by {learners}")
+        } else {
+            tr!(run, "needs {quorum}, has {count}")
+        };
+
+        let name = has_quorum.then(|| tr!(run, "Quorum that chose {value}"));
+        Outcome { caption: caption.note(note), set: voters, name }
+    }
+
+    /// Counts the promises that have arrived for a ballot without votes.
+    fn outcome_of_promises(&self, run: &DiagramSource<'_>) -> Outcome {
+        let has_promised = |node: &NodeId| {
+            self.messages.iter().any(|(transit, act)| {
+                matches!(act, Act::Promise(_))
+                    && transit.from == *node
+                    && transit.arrived_by(u64::MAX)
+            })
+        };
+        let set: Vec<_> = run.nodes().filter(has_promised).collect();
+        let quorum = self.quorum;
+        let count = set.len();
+
+        let is_proposing = self.messages.iter().any(|(_, act)| matches!(act, Act::Accept));
+        let caption = if is_proposing {
+            Tile::new(Look::Solid(Tone::Leader), tr!(run, "awaiting votes").to_owned())
+        } else {
+            Tile::new(Look::Solid(Tone::Request), tr!(run, "preparing").to_owned())
         };
         // A recovery round of Fast Paxos proposes without any Promise.
         let note = if is_proposing && count == 0 {
@@ -218,9 +265,9 @@ impl Ballot<'_> {
         } else {
             tr!(run, "{count} promise received" | "{count} promises received")
         };
+
         let name = (count >= quorum).then(|| tr!(run, "Quorum that promised").to_owned());
-        let tone = if is_proposing { Tone::Leader } else { Tone::Request };
-        Outcome { caption: Tile { request: self.request, ..tile(tone, text, note) }, set, name }
+        Outcome { caption: Tile { request: self.request, ..caption.note(note) }, set, name }
     }
 
     /// The ballot's messages.
