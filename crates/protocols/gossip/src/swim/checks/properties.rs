@@ -13,7 +13,7 @@ use quorate_core::{
 use crate::pause::PauseDetector;
 use crate::swim::presentation::names;
 use crate::swim::settings::Settings;
-use crate::swim::{Body, MemberStatus, Message, State, StatusMap, Swim};
+use crate::swim::{Body, MemberStatus, Message, State, Swim};
 
 type View<'a> = Cluster<'a, Swim>;
 
@@ -282,75 +282,100 @@ impl Monitor {
         cluster: &View<'_>,
         report: &mut PropertyReport,
     ) {
-        let list = match &message.body {
-            Body::PushPull { list, .. } => Some(list),
-            _ => None,
-        };
-        let list = list.into_iter().flat_map(StatusMap::iter);
-        let statuses = message.updates.iter().map(|update| (update.member, update.status));
-        let incarnations =
-            statuses.chain(list).map(|(member, status)| (member, status.incarnation));
-        for (member, incarnation) in incarnations.chain([(from, message.incarnation)]) {
+        self.check_incarnations(from, message, report);
+        self.check_probe_load(from, message, cluster, report);
+        self.check_dissemination(from, message, cluster, report);
+    }
+
+    /// Checks that no incarnation in a message exceeds the highest that its member has reached.
+    fn check_incarnations(&self, from: NodeId, message: &Message, report: &mut PropertyReport) {
+        let mut check = |member: NodeId, number| {
             let max_incarnation =
                 self.observers.get(member.index()).map_or(0, |observer| observer.max_incarnation);
-            if incarnation.number > max_incarnation {
+            if number > max_incarnation {
                 let text = text!(
                     "{sender} sent an update with incarnation {number} for {member}, but {member} \
                      never reached that incarnation",
-                    sender = from,
-                    number = incarnation.number
+                    sender = from
                 );
                 report.violated(OWN_INCARNATION, text);
             }
-        }
-        let limit = match message.body {
-            Body::Ping { origin: None, .. } => Some(1),
-            Body::PingRequest { .. } => Some(Settings::of(cluster.parameters_of(from)).helpers),
-            _ => None,
         };
-        if let Some((limit, observer)) = limit.zip(self.observer(from)) {
-            *observer.probe_messages_sent += 1;
-            let messages = *observer.probe_messages_sent;
-            if messages > limit {
-                let text = text!(
-                    "{observer} sent {count} probe message at once, but the limit is {limit}"
-                        | "{observer} sent {count} probe messages at once, but the limit is \
-                           {limit}",
-                    count = messages,
-                    observer = from
-                );
-                report.violated(CONSTANT_LOAD, text);
+
+        for update in &message.updates {
+            check(update.member, update.status.incarnation.number);
+        }
+        if let Body::PushPull { list, .. } = &message.body {
+            for (member, status) in list.iter() {
+                check(member, status.incarnation.number);
             }
         }
+        check(from, message.incarnation.number);
+    }
+
+    /// Checks that one step sends at most one direct Ping, or one request to each helper.
+    fn check_probe_load(
+        &mut self,
+        from: NodeId,
+        message: &Message,
+        cluster: &View<'_>,
+        report: &mut PropertyReport,
+    ) {
+        let Some(observer) = self.observer(from) else { return };
+        let limit = match message.body {
+            Body::Ping { origin: None, .. } => 1,
+            Body::PingRequest { .. } => Settings::of(cluster.parameters_of(from)).helpers,
+            _ => return,
+        };
+
+        *observer.probe_messages_sent += 1;
+        let messages = *observer.probe_messages_sent;
+        if messages > limit {
+            let text = text!(
+                "{observer} sent {count} probe message at once, but the limit is {limit}"
+                    | "{observer} sent {count} probe messages at once, but the limit is {limit}",
+                count = messages,
+                observer = from
+            );
+            report.violated(CONSTANT_LOAD, text);
+        }
+    }
+
+    /// Checks that a member piggybacks each pending update until it has been sent often enough.
+    /// This does not apply to push-pull messages, or to a member that has left.
+    fn check_dissemination(
+        &mut self,
+        from: NodeId,
+        message: &Message,
+        cluster: &View<'_>,
+        report: &mut PropertyReport,
+    ) {
+        let Some(member) = cluster.volatile(from) else { return };
         let has_pending = self
             .observers
             .get(from.index())
             .is_some_and(|observer| !observer.pending_updates.is_empty());
-        let Some(member) =
-            cluster.volatile(from).filter(|member| has_pending && !member.has_left())
-        else {
+        if !has_pending || member.has_left() || matches!(message.body, Body::PushPull { .. }) {
             return;
-        };
-        if !matches!(message.body, Body::PushPull { .. }) {
-            let settings = Settings::of(cluster.parameters_of(from));
-            let required = settings.max_transmissions(member.members.member_count());
-            let has_space = message.updates.len() < settings.max_piggyback;
-            let omitted = self
-                .observer(from)
-                .and_then(|observer| observer.count_transmissions(message, required, has_space));
-            if let Some((subject, transmissions)) = omitted {
-                let text = text!(
-                    "{sender} stopped sending its update about {member} after {sent} of {count} \
-                     transmission"
-                        | "{sender} stopped sending its update about {member} after {sent} of \
-                           {count} transmissions",
-                    count = required,
-                    sender = from,
-                    member = subject,
-                    sent = transmissions
-                );
-                report.violated(DISSEMINATION, text);
-            }
+        }
+
+        let settings = Settings::of(cluster.parameters_of(from));
+        let required = settings.max_transmissions(member.members.member_count());
+        let has_space = message.updates.len() < settings.max_piggyback;
+        let Some(observer) = self.observer(from) else { return };
+        let omitted = observer.count_transmissions(message, required, has_space);
+        if let Some((subject, transmissions)) = omitted {
+            let text = text!(
+                "{sender} stopped sending its update about {member} after {sent} of {count} \
+                 transmission"
+                    | "{sender} stopped sending its update about {member} after {sent} of {count} \
+                       transmissions",
+                count = required,
+                sender = from,
+                member = subject,
+                sent = transmissions
+            );
+            report.violated(DISSEMINATION, text);
         }
     }
 }
