@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Tile, names};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Step, Tile, names};
 use quorate_core::text::format_decimal;
-use quorate_core::{NodeId, Parameters, RuleFired, SortedMap, SortedSet, Tone, tr};
+use quorate_core::{Key, NodeId, Parameters, RuleFired, SortedMap, SortedSet, Tone, tr};
 
 use super::{diagram_exchange, rules};
 use crate::scuttlebutt::message::Message;
 use crate::scuttlebutt::rate::{MIN_RATE, ONE_WRITE};
 use crate::scuttlebutt::settings::Settings;
-use crate::scuttlebutt::{Entry, Replica, Scuttlebutt};
+use crate::scuttlebutt::{Entry, Replica, Scuttlebutt, Version};
 
 const KEYS_MAX: usize = 9;
 
@@ -89,100 +89,137 @@ fn versions(run: &DiagramSource<'_>) -> Panel {
         .key(Look::Empty, tr!(run, "unknown").to_owned())
 }
 
-/// The first keys of the selected owner and the owners after it.
+/// A key of an owner's state.
+type OwnedKey = (NodeId, Key);
+/// A generation and a version within it, which together order an owner's writes.
+type WriteVersion = (u32, Version);
+
+/// Every node's copy of the first keys of the selected owner and the owners after it.
 fn entries(run: &DiagramSource<'_>) -> Option<Panel> {
-    let mut newest = SortedMap::new();
-    let mut keys = SortedSet::new();
-    let first = run.selected.unwrap_or(NodeId::new(0));
-    for owner in run.nodes().skip(first.index()).chain(run.nodes().take(first.index())) {
-        for replica in run.nodes().filter_map(|node| replica(run, node, owner)) {
-            for entry in replica.entries() {
-                let key = (owner, entry.key);
-                keys.insert(key);
-                let version = (replica.version.generation, entry.version);
-                if newest.get(&key).map_or(newest.len() < KEYS_MAX, |known| *known < version) {
-                    newest.insert(key, version);
-                }
-            }
-        }
+    let (shown, omitted_columns) = shown_keys(run);
+    if shown.is_empty() {
+        return None;
     }
-    let columns = newest.keys().map(|(owner, key)| Header {
+
+    let columns = shown.keys().map(|(owner, key)| Header {
         group: tr!(run, "owner {owner}"),
         ..Header::new(format!("{owner}.{key}"), key.to_string())
     });
     let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
-        let ((owner, key), newest) = newest.iter().as_slice()[column];
-        let copy = replica(run, node, owner);
-        let Some((copy, entry)) = copy.zip(copy.and_then(|copy| copy.entry(key))) else {
-            return Tile::new(Look::Empty, "");
-        };
-        let is_purged =
-            replica(run, owner, owner).is_some_and(|original| original.entry(key).is_none());
-        let tile = match entry.value {
-            None => Tile::new(Look::Solid(Tone::Rejection), tr!(run, "tombstone").to_owned())
-                .symbol("×"),
-            Some(value) => {
-                let is_stale = is_purged || (copy.version.generation, entry.version) < newest;
-                let look = if is_stale {
-                    Look::Pending(Tone::Request)
-                } else {
-                    Look::Solid(Tone::Success)
-                };
-                Tile::new(look, binding(run, entry)).symbol(value)
-            }
-        };
-        tile.note(format!("v{}", entry.version))
+        let (key, newest) = shown.iter().as_slice()[column];
+        entry_tile(run, node, key, newest).unwrap_or_else(|| Tile::new(Look::Empty, ""))
     });
     matrix.arrows = Some(diagram_exchange::arrow);
-    matrix.omitted_columns = keys.len() - newest.len();
+    matrix.omitted_columns = omitted_columns;
+
     let panel =
         Panel::new("entries", tr!(run, "Entries at each node").to_owned(), Figure::Matrix(matrix))
             .note(tr!(run, "v is the version of the write.").to_owned())
             .key(Look::Pending(Tone::Request), tr!(run, "stale").to_owned())
             .key(Look::Empty, tr!(run, "no entry").to_owned());
-    (!newest.is_empty()).then_some(panel)
+    Some(panel)
+}
+
+/// The first [`KEYS_MAX`] keys, each with the newest write that any node has, and the number of
+/// other keys. The search starts at the selected owner and wraps around.
+fn shown_keys(run: &DiagramSource<'_>) -> (SortedMap<OwnedKey, WriteVersion>, usize) {
+    let first = run.selected.map_or(0, NodeId::index);
+    let owners = run.nodes().skip(first).chain(run.nodes().take(first));
+
+    let mut shown = SortedMap::new();
+    let mut omitted = SortedSet::new();
+    for owner in owners {
+        for copy in run.nodes().filter_map(|node| replica(run, node, owner)) {
+            for entry in copy.entries() {
+                let key = (owner, entry.key);
+                let version = (copy.version.generation, entry.version);
+                if let Some(newest) = shown.get_mut(&key) {
+                    *newest = version.max(*newest);
+                } else if shown.len() < KEYS_MAX {
+                    shown.insert(key, version);
+                } else {
+                    omitted.insert(key);
+                }
+            }
+        }
+    }
+    (shown, omitted.len())
+}
+
+/// A node's copy of an entry. A value is stale if a newer write exists, or if the owner no longer
+/// has the key.
+fn entry_tile(
+    run: &DiagramSource<'_>,
+    node: NodeId,
+    (owner, key): OwnedKey,
+    newest: WriteVersion,
+) -> Option<Tile> {
+    let copy = replica(run, node, owner)?;
+    let entry = copy.entry(key)?;
+    let note = format!("v{}", entry.version);
+    let Some(value) = entry.value else {
+        let tombstone = Tile::new(Look::Solid(Tone::Rejection), tr!(run, "tombstone").to_owned());
+        return Some(tombstone.symbol("×").note(note));
+    };
+
+    let is_purged =
+        replica(run, owner, owner).is_some_and(|original| original.entry(key).is_none());
+    let is_stale = is_purged || (copy.version.generation, entry.version) < newest;
+    let look = if is_stale { Look::Pending(Tone::Request) } else { Look::Solid(Tone::Success) };
+    Some(Tile::new(look, binding(run, entry)).symbol(value).note(note))
 }
 
 /// The write rates, and the latest intervention of flow control.
 fn rates(run: &DiagramSource<'_>) -> Panel {
-    let step = run.steps.iter().copied().rfind(|step| {
+    let intervention = run.steps.iter().copied().rfind(|step| {
         step.fired.is(&rules::DELAYS)
             || step.fired.is(&rules::GIVES_RATE)
             || step.fired.is(&rules::LEAVES_OUT)
     });
-    let actor = step.map(|step| step.node);
-    let writes = |rate: u32| format_decimal(f64::from(rate) / f64::from(ONE_WRITE), 2);
-    // One message can both raise and halve a rate, so the result alone can look like an increase.
-    let halved = step.and_then(|step| step.note.downcast_ref::<HalvedRate>()?.0);
-    // Quota in flight counts toward neither node's rate.
-    let mut sent = run
-        .in_flight
-        .iter()
-        .filter(|it| step.is_some_and(|step| (it.from, it.sent_at) == (step.node, step.at)));
-    let transfer = sent.find_map(|transit| match transit.message.downcast_ref()? {
-        Message::SynAck { transferred_rate: quota @ 1.., .. } => Some((transit.to, *quota)),
-        _ => None,
-    });
-    let rows = run.nodes().filter_map(|node| {
-        let state = run.cluster::<Scuttlebutt>().volatile(node)?;
-        let mut rate = writes(state.rate);
-        if Some(node) == actor && halved == Some(state.rate) {
-            rate = format!("{} ÷ 2 = {rate}", writes(2 * state.rate));
-        } else if let Some((peer, quota)) = transfer.filter(|_| Some(node) == actor) {
-            let quota = writes(quota);
-            rate = tr!(run, "{rate} (sent {quota} to {peer})");
-        }
-        Some(([node.to_string(), rate, state.queued_writes.len().to_string()], false))
-    });
+
     let headings = [
         tr!(run, "Node").to_owned(),
         tr!(run, "Writes per round").to_owned(),
         tr!(run, "Queued writes").to_owned(),
     ];
-    Panel::new(
-        "rates",
-        tr!(run, "Flow control").to_owned(),
-        Figure::text_table(headings, rows.collect()),
-    )
-    .narrating(run, step)
+    let rows = run.nodes().filter_map(|node| {
+        let state = run.cluster::<Scuttlebutt>().volatile(node)?;
+        let rate = match intervention {
+            Some(step) if step.node == node => explain_rate(run, step, state.rate),
+            _ => format_rate(state.rate),
+        };
+        Some(([node.to_string(), rate, state.queued_writes.len().to_string()], false))
+    });
+    let table = Figure::text_table(headings, rows.collect());
+    Panel::new("rates", tr!(run, "Flow control").to_owned(), table).narrating(run, intervention)
+}
+
+/// A node's current rate, with how its `step` changed it.
+fn explain_rate(run: &DiagramSource<'_>, step: &Step, current: u32) -> String {
+    let rate = format_rate(current);
+
+    // One message can both raise and halve a rate, so the result alone can look like an increase.
+    if let Some(HalvedRate(Some(halved))) = step.note.downcast_ref()
+        && *halved == current
+    {
+        return format!("{} ÷ 2 = {rate}", format_rate(2 * current));
+    }
+
+    // Quota in flight counts toward neither node's rate.
+    for transit in &run.in_flight {
+        if (transit.from, transit.sent_at) == (step.node, step.at)
+            && let Some(Message::SynAck { transferred_rate, .. }) = transit.message.downcast_ref()
+            && *transferred_rate > 0
+        {
+            let quota = format_rate(*transferred_rate);
+            let peer = transit.to;
+            return tr!(run, "{rate} (sent {quota} to {peer})");
+        }
+    }
+    rate
+}
+
+/// Formats a rate in writes per round.
+fn format_rate(rate: u32) -> String {
+    format_decimal(f64::from(rate) / f64::from(ONE_WRITE), 2)
 }
