@@ -357,19 +357,9 @@ impl Scuttlebutt {
     /// Contacting a dead peer detects its recovery, and contacting a seed lets disconnected groups
     /// merge.
     fn partners(&self, settings: Settings, cx: &mut Cx<'_, Self>) -> Vec<NodeId> {
-        let clock = cx.clock;
-        let active_peers = || {
-            let peers = self.replicas.iter().filter(|(peer, _)| *peer != self.me);
-            peers.filter(|(_, replica)| !replica.heartbeat_state.has_left)
-        };
-        let is_dead = |replica: &Replica| is_dead(replica, settings, clock);
-        let id_of = |(participant, _): &(NodeId, Replica)| *participant;
-        let mut live: Vec<NodeId> =
-            active_peers().filter(|(_, replica)| !is_dead(replica)).map(id_of).collect();
-        let dead: Vec<NodeId> =
-            active_peers().filter(|(_, replica)| is_dead(replica)).map(id_of).collect();
+        let (mut live, dead) = self.live_and_dead_peers(settings, cx.clock);
         let live_count = live.len();
-        let known_count = live.len() + dead.len();
+
         let mut partners = Vec::new();
         while partners.len() < settings.fanout && !live.is_empty() {
             partners.push(live.swap_remove(cx.choose(live.len() as u32) as usize));
@@ -377,23 +367,47 @@ impl Scuttlebutt {
         if cx.bug(bugs::SKIPS_DEAD_PEERS) && live_count > 0 {
             return partners;
         }
+        let last_live = partners.last().copied();
+
+        // The more peers are dead, the likelier it is that one of them is contacted.
+        let dead_partner = if with_probability(dead.len(), live_count + 1, cx) {
+            dead.get(cx.choose(dead.len() as u32) as usize).copied()
+        } else {
+            None
+        };
+        partners.extend(dead_partner);
+
         // Only one live peer can replace the contact with a seed. If all of them counted, a large
         // fanout would always include the group's own seed, and never look for the others.
-        let last_live = partners.len().saturating_sub(1);
-        if with_probability(dead.len(), live_count + 1, cx) {
-            partners.extend(dead.get(cx.choose(dead.len() as u32) as usize));
-        }
         let seeds: Vec<NodeId> = settings.seeds(cx.nodes).filter(|seed| *seed != self.me).collect();
-        let has_seed = partners[last_live..].iter().any(|partner| seeds.contains(partner));
-        let needs_seed = live_count < seeds.len() || !has_seed;
-        if needs_seed
-            && !seeds.is_empty()
-            && (live_count == 0 || with_probability(seeds.len(), known_count, cx))
-        {
+        let has_seed = [last_live, dead_partner].iter().flatten().any(|peer| seeds.contains(peer));
+        if seeds.is_empty() || (has_seed && live_count >= seeds.len()) {
+            return partners;
+        }
+
+        // A participant without live peers always contacts a seed.
+        if live_count == 0 || with_probability(seeds.len(), live_count + dead.len(), cx) {
             let seed = seeds.get(cx.choose(seeds.len() as u32) as usize);
             partners.extend(seed.filter(|seed| !partners.contains(seed)));
         }
         partners
+    }
+
+    /// Divides the peers that have not left into live and dead ones.
+    fn live_and_dead_peers(&self, settings: Settings, clock: Tick) -> (Vec<NodeId>, Vec<NodeId>) {
+        let mut live = Vec::new();
+        let mut dead = Vec::new();
+        for (peer, replica) in &self.replicas {
+            if *peer == self.me || replica.heartbeat_state.has_left {
+                continue;
+            }
+            if is_dead(replica, settings, clock) {
+                dead.push(*peer);
+            } else {
+                live.push(*peer);
+            }
+        }
+        (live, dead)
     }
 
     /// Returns the current generation.
