@@ -7,7 +7,7 @@ use quorate_core::{Phrase, Service, phrase, tr};
 use quorate_scenario::{did_you_mean, similar};
 
 use super::event_uses::UnknownTypes;
-use super::plan::{EventType, PREFIXES, PropertyPlan, built_in};
+use super::plan::{EventType, PREFIXES, PropertyFunction, PropertyPlan, built_in};
 use crate::declarations::{Check, Declarations};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::node::Handler;
@@ -98,6 +98,8 @@ impl SkippedInput {
         }
     }
 
+    /// Warns about each function that is never called, and each property that tests for an event
+    /// type that does not exist.
     fn find_functions(
         &mut self,
         plan: &mut PropertyPlan,
@@ -106,68 +108,99 @@ impl SkippedInput {
         in_checker: bool,
     ) {
         let used = outline.used_names();
-        // Starter code provides read-only helpers for the parts that are still to be written.
         let is_unfinished = source.contains("TODO");
-        let assigns = |it| outline.reachable_from(it).iter().any(|it| it.token_text() == "=");
         for function in &outline.functions {
             let name = function.name.token_text();
-            let mut properties = plan.functions.iter();
-            if let Some(property) =
-                properties.find(|it| it.name == name && it.in_checker == in_checker)
-            {
+            let property = plan
+                .functions
+                .iter()
+                .find(|property| property.name == name && property.in_checker == in_checker);
+            let is_called = used.contains(name)
+                || handler_names().contains(&name)
+                || declarations.enables(name);
+
+            let warning = if let Some(property) = property {
                 let unknown = UnknownTypes::find(function, outline, EventType::of(declarations));
-                property.doubts.evidence().unknown_event = unknown.listed;
-                if let Some(warning) = unknown.compared {
-                    self.warnings.push(warning.in_checker(in_checker));
-                    self.properties.push((
-                        property.index,
-                        phrase!("the function tests for an event type that does not exist"),
-                    ));
-                }
-                continue;
-            }
-            if used.contains(name) || handler_names().contains(&name) || declarations.enables(name)
-            {
-                continue;
-            }
-            let takes_nodes = function.parameters.first().is_some_and(|it| it == "nodes");
-            let message = match intended_property(function) {
-                Some(intended) if intended == name => {
-                    localized!("`{name}` is ignored, because the lab defines this property")
-                }
-                Some(intended) => {
-                    let index = plan.add_misnamed(&function.name, in_checker);
-                    self.properties.extend(index.map(|index| {
-                        (
-                            index,
-                            phrase!(
-                                "a property must be named `invariant_…`, `eventually_…` or \
-                                 `sometimes_…`"
-                            ),
-                        )
-                    }));
-                    never_called(name, &[&intended])
-                }
+                self.skip_unknown_events(property, unknown)
+            } else if is_called {
+                None
+            } else if let Some(intended) = intended_property(function) {
+                Some(self.skip_intended_property(plan, function, &intended, in_checker))
+            } else if in_checker {
                 // The steps of a lab share helper functions, and not every step uses all of them.
-                None if in_checker => continue,
-                None if name == crate::diagram::FUNCTION => {
-                    localized!("`diagrams` is never called; add `diagrams: true` to `PROTOCOL`")
-                }
-                // This may be an unused helper, so it does not affect the verdict.
-                None if takes_nodes => never_called(name, &[&format!("invariant_{name}")]),
-                None => {
-                    let mut missing = handler_names().to_vec();
-                    missing.retain(|handler| !outline.defines(handler));
-                    let suggestions = similar(name, &missing);
-                    if suggestions.is_empty() && is_unfinished && !assigns(function) {
-                        continue;
-                    }
-                    never_called(name, &suggestions)
-                }
+                None
+            } else {
+                unused_function(function, outline, is_unfinished)
             };
-            self.warnings.push(function.name.error(message).in_checker(in_checker));
+            self.warnings.extend(warning.map(|warning| warning.in_checker(in_checker)));
         }
     }
+
+    /// Records the unknown event types that a property names. If it compares an event with one,
+    /// marks the property as not checked and returns a warning.
+    fn skip_unknown_events(
+        &mut self,
+        property: &PropertyFunction,
+        unknown: UnknownTypes,
+    ) -> Option<Diagnostic> {
+        property.doubts.evidence().unknown_event = unknown.listed;
+        let warning = unknown.compared?;
+        let reason = phrase!("the function tests for an event type that does not exist");
+        self.properties.push((property.index, reason));
+        Some(warning)
+    }
+
+    /// Returns the warning for a function that was meant as the property `intended`. If its name is
+    /// wrong, also lists it as a property that is not checked.
+    fn skip_intended_property(
+        &mut self,
+        plan: &mut PropertyPlan,
+        function: &Function,
+        intended: &str,
+        in_checker: bool,
+    ) -> Diagnostic {
+        let name = function.name.token_text();
+        if intended == name {
+            let message = localized!("`{name}` is ignored, because the lab defines this property");
+            return function.name.error(message);
+        }
+
+        if let Some(index) = plan.add_misnamed(&function.name, in_checker) {
+            let reason =
+                phrase!("a property must be named `invariant_…`, `eventually_…` or `sometimes_…`");
+            self.properties.push((index, reason));
+        }
+        function.name.error(never_called(name, &[intended]))
+    }
+}
+
+/// Guesses what an uncalled function was meant to be. It may be an unused helper, so it does not
+/// affect the verdict.
+fn unused_function(
+    function: &Function,
+    outline: &Outline,
+    is_unfinished: bool,
+) -> Option<Diagnostic> {
+    let name = function.name.token_text();
+    let takes_nodes = function.parameters.first().is_some_and(|parameter| parameter == "nodes");
+    let message = if name == crate::diagram::FUNCTION {
+        localized!("`diagrams` is never called; add `diagrams: true` to `PROTOCOL`")
+    } else if takes_nodes {
+        never_called(name, &[&format!("invariant_{name}")])
+    } else {
+        let mut missing_handlers = handler_names().to_vec();
+        missing_handlers.retain(|handler| !outline.defines(handler));
+        let suggestions = similar(name, &missing_handlers);
+
+        // Starter code provides read-only helpers for the parts that are still to be written.
+        let is_read_only =
+            || outline.reachable_from(function).iter().all(|lexeme| lexeme.token_text() != "=");
+        if suggestions.is_empty() && is_unfinished && is_read_only() {
+            return None;
+        }
+        never_called(name, &suggestions)
+    };
+    Some(function.name.error(message))
 }
 
 fn handler_names() -> [&'static str; 5] {
