@@ -33,52 +33,71 @@ pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let cluster = run.cluster::<FastPaxos>();
-    // A bug can make the nodes count with smaller quorums than the settings specify.
-    let in_use = run.nodes().filter_map(|node| Some(cluster.volatile(node)?.effective_quorums.0));
-    let quorums = in_use
-        .max_by_key(|quorums| quorums.fast)
-        .unwrap_or_else(|| Quorums::new(cluster.parameters, cluster.len()));
+    let quorums = quorums_in_use(run);
     let messages = run.messages::<Message>();
+
+    // A round is listed as long as a recorded message or a stored vote belongs to it.
+    let acts =
+        messages.iter().filter_map(|&(transit, message)| Some((transit, act(run, message)?)));
     let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.last_vote?.round));
-    let rounds = by_ballot(
-        messages.iter().filter_map(|&(transit, message)| Some((transit, act(run, message)?))),
-        stored,
-    );
-    let ballots: Vec<_> =
-        rounds.iter().map(|(round, own)| ballot(run, own, *round, quorums)).collect();
+    let acts_by_round = by_ballot(acts, stored);
+    let ballot_of = |round: Round| {
+        let acts = acts_by_round.get(&round).map_or(&[][..], Vec::as_slice);
+        ballot(run, acts, round, quorums)
+    };
+    let ballots: Vec<_> = acts_by_round.keys().map(|round| ballot_of(*round)).collect();
+    let current = diagram_phases::current(&known_rounds(run))
+        .map(|(round, progress)| (ballot_of(round), progress));
+
+    let mut panels = vec![phases(run, current), rounds(run, &ballots, &messages, quorums)];
+    panels.extend(value_choice(run).map(Panel::past));
+    if let Some(latest) = ballots.last() {
+        let id = &latest.header.id;
+        panels.push(latest.lanes(run, tr!(run, "Messages of round {id}")));
+    }
+    panels.extend(delays(run).map(Panel::past));
+    panels
+}
+
+/// The quorums that the nodes count with. A bug can make them smaller than the settings specify.
+fn quorums_in_use(run: &DiagramSource<'_>) -> Quorums {
+    let cluster = run.cluster::<FastPaxos>();
+    run.nodes()
+        .filter_map(|node| Some(cluster.volatile(node)?.effective_quorums.0))
+        .max_by_key(|quorums| quorums.fast)
+        .unwrap_or_else(|| Quorums::new(cluster.parameters, cluster.len()))
+}
+
+/// The table of rounds, with the recovery quorum if the latest Any names one.
+fn rounds(
+    run: &DiagramSource<'_>,
+    ballots: &[Ballot<'_>],
+    messages: &[(&Transit, &Message)],
+    Quorums { classic, fast, .. }: Quorums,
+) -> Panel {
     let acceptors = run.nodes().filter_map(|node| {
-        let disk = cluster.durable(node)?;
+        let disk = run.cluster::<FastPaxos>().durable(node)?;
         Some(AcceptorState {
             node,
             promised: disk.promised.map(|round| round.number.to_string()),
             accepted: disk.last_vote.map(|last_vote| vote(run, last_vote)),
         })
     });
-    let table = table(run, &acceptors.collect::<Vec<_>>(), &ballots);
-    let Quorums { classic, fast, .. } = quorums;
-    let mut table = Panel::new("rounds", tr!(run, "Rounds").to_owned(), table).note(tr!(
+    let figure = table(run, &acceptors.collect::<Vec<_>>(), ballots);
+    let panel = Panel::new("rounds", tr!(run, "Rounds").to_owned(), figure).note(tr!(
         run,
         "A fast round needs {count} equal vote, and a classic round {classic}."
             | "A fast round needs {count} equal votes, and a classic round {classic}.",
         count = fast
     ));
-    let latest_any = messages.iter().rfind(|(_, message)| matches!(message, Message::Any { .. }));
-    if let Some((_, Message::Any { recovery: Some(members), .. })) = latest_any {
-        let members = names(members.iter());
-        let text = tr!(run, "Recovery quorum: {members}");
-        table = table.verdict(Tone::Neutral, text);
+
+    match messages.iter().rfind(|(_, message)| matches!(message, Message::Any { .. })) {
+        Some((_, Message::Any { recovery: Some(members), .. })) => {
+            let members = names(members.iter());
+            panel.verdict(Tone::Neutral, tr!(run, "Recovery quorum: {members}"))
+        }
+        _ => panel,
     }
-    let current = diagram_phases::current(&known_rounds(run)).map(|(round, progress)| {
-        (ballot(run, rounds.get(&round).map_or(&[], Vec::as_slice), round, quorums), progress)
-    });
-    let mut panels = vec![phases(run, current), table];
-    panels.extend(value_choice(run).map(Panel::past));
-    panels.extend(ballots.last().map(|ballot| {
-        let id = &ballot.header.id;
-        ballot.lanes(run, tr!(run, "Messages of round {id}"))
-    }));
-    panels.extend(delays(run).map(Panel::past));
-    panels
 }
 
 /// The rounds that each node has promised, has learned or is coordinating.
