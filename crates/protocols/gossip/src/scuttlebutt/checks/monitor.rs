@@ -91,6 +91,27 @@ impl Participant {
             self.reset();
         }
     }
+
+    /// The versions of the participant's latest entries that a replica of its state lacks.
+    fn versions_missing_from(
+        &self,
+        replica: Option<&Replica>,
+    ) -> impl Iterator<Item = Version> + Clone {
+        let generation = self.own_version.generation;
+        let versions = self.latest_entries.values().map(|entry| entry.version);
+        versions.filter(move |version| match replica {
+            Some(replica) => !replica.version.covers(generation, *version),
+            None => true,
+        })
+    }
+
+    /// The time at which the participant wrote a version of its current generation.
+    fn write_time(&self, version: Version) -> Option<Tick> {
+        let write = self.log.iter().rev().find(|write| {
+            write.generation == self.own_version.generation && write.entry.version == version
+        })?;
+        Some(*write.written_at)
+    }
 }
 
 impl quorate_core::PropertyMonitor<Scuttlebutt> for Monitor {
@@ -157,41 +178,31 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for Monitor {
         Some(&*self.latest_write)
     }
 
+    /// Measures how many entries the active participants lack of each other's state, the age of the
+    /// oldest such entry, the queued writes and the messages sent.
     fn measure(&self, cluster: &View<'_>) -> Vec<Ratio> {
-        let mut stale = 0;
+        let active_nodes = || cluster.nodes().filter(|node| is_active(*node, cluster));
+        let mut stale_entries = 0;
         let mut oldest_write_time = cluster.now;
-        let active_participants = cluster.nodes().filter(|node| is_active(*node, cluster));
-        for holder in active_participants.filter_map(|node| cluster.volatile(node)) {
-            for (owner_id, owner) in cluster.nodes().zip(self.participants.iter()) {
-                if !is_active(owner_id, cluster) {
-                    continue;
-                }
-                let version = holder.replicas.get(&owner_id).map(|replica| replica.version);
-                let is_missing = |entry: &&Entry| {
-                    version.is_none_or(|version| {
-                        !version.covers(owner.own_version.generation, entry.version)
-                    })
-                };
-                let missing_entries = owner.latest_entries.values().filter(is_missing);
-                stale += missing_entries.clone().count() as u64;
-                if let Some(oldest_missing) = missing_entries.map(|entry| entry.version).min() {
-                    let is_match = |write: &&WriteRecord| {
-                        write.generation == owner.own_version.generation
-                            && write.entry.version == oldest_missing
-                    };
-                    let write = owner.log.iter().rev().find(is_match);
-                    oldest_write_time = write.map_or(oldest_write_time, |write| {
-                        oldest_write_time.min(*write.written_at)
-                    });
+        for holder in active_nodes().filter_map(|node| cluster.volatile(node)) {
+            for owner_id in active_nodes() {
+                let Some(owner) = self.participants.get(owner_id.index()) else { continue };
+                let missing = owner.versions_missing_from(holder.replicas.get(&owner_id));
+                stale_entries += missing.clone().count() as u64;
+                if let Some(oldest) = missing.min()
+                    && let Some(written_at) = owner.write_time(oldest)
+                {
+                    oldest_write_time = oldest_write_time.min(written_at);
                 }
             }
         }
-        let backlog = cluster.nodes().filter_map(|node| cluster.volatile(node));
-        let backlog = backlog.map(|node| node.queued_writes.len() as u64).sum();
+
+        let running = cluster.nodes().filter_map(|node| cluster.volatile(node));
+        let queued_writes = running.map(|node| node.queued_writes.len() as u64).sum();
         vec![
-            Ratio::new(stale, 1),
+            Ratio::new(stale_entries, 1),
             Ratio::new(cluster.now - oldest_write_time, SECOND),
-            Ratio::new(backlog, 1),
+            Ratio::new(queued_writes, 1),
             Ratio::new(*self.message_count, 1),
         ]
     }
