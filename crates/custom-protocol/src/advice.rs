@@ -110,50 +110,95 @@ pub(crate) fn is_misspelling(one: &str, other: &str) -> bool {
     one == other || !is_inflection && strsim::osa_distance(&one, &other) <= errors_max
 }
 
-/// Explains the undefined variable at `index` by how the rest of the code uses its name.
+/// What another occurrence of a name reveals about an undefined variable.
+enum Clue {
+    /// The function declares the variable, but later or in another block.
+    OutOfScope,
+    /// The name is that of a function.
+    Function,
+    /// The author may have meant this code.
+    Alternative(String),
+}
+
+/// Explains the undefined variable at `index` by how the rest of the code uses its name. The first
+/// clue that is certain decides. Without one, the advice depends on how the variable is used.
 pub(crate) fn undefined_variable(name: &str, lexemes: &[Lexeme], index: usize) -> Localized {
-    let before = |index: usize, count| token_text_at(lexemes, index.wrapping_sub(count));
-    let function = (0..index).rfind(|it| before(*it, 0) == "fn").unwrap_or(0)..index;
-    let mut candidates = BTreeSet::new();
-    for (at, lexeme) in lexemes.iter().enumerate().filter(|it| is_misspelling(name, &it.1.text)) {
-        let (other, line) = (&lexeme.text, lexeme.line);
-        let is_local = function.contains(&at) && lexeme.kind == Kind::Name;
-        candidates.insert(match [before(at, 2), before(at, 1)] {
-            [_, "let" | "for"] if other == name && is_local => {
+    let function_start = (0..index).rfind(|&at| token_text_at(lexemes, at) == "fn").unwrap_or(0);
+
+    let mut alternatives = BTreeSet::new();
+    for (at, lexeme) in lexemes.iter().enumerate() {
+        let is_local = (function_start..index).contains(&at) && lexeme.kind == Kind::Name;
+        match clue(name, lexeme, two_tokens_before(lexemes, at), is_local) {
+            Some(Clue::OutOfScope) => {
+                let line = lexeme.line;
                 return localized!(
                     "`{name}` is not defined here; the variable on line {line} exists only after \
                      its declaration and inside its block"
                 );
             }
-            [_, "const"] if other != name => other.clone(),
-            [_, "let" | "for" | "(" | ","] if other != name && is_local => other.clone(),
-            _ if other != name => continue,
-            [_, "fn"] => return needs_call(name),
-            _ if lexeme.kind == Kind::String => format!("\"{name}\""),
-            ["disk", "."] => format!("this.disk.{name}"),
-            [owner @ ("this" | "msg"), "."] => format!("{owner}.{name}"),
-            _ => continue,
-        });
+            Some(Clue::Function) => return needs_call(name),
+            Some(Clue::Alternative(code)) => {
+                alternatives.insert(code);
+            }
+            None => {}
+        }
     }
+
+    let suggestion = Vec::from_iter(alternatives).join("`, `");
+    habit("name", name).unwrap_or_else(|| advice_by_use(name, lexemes, index, &suggestion))
+}
+
+/// Interprets a token, given the two `before` it. A token is local if it is a name that precedes
+/// the undefined variable in the same function.
+fn clue(name: &str, lexeme: &Lexeme, before: [&str; 2], is_local: bool) -> Option<Clue> {
+    // A similar name counts only if it may declare a constant, a variable or a parameter.
+    if lexeme.text != name {
+        let may_declare = match before {
+            [_, "const"] => true,
+            [_, "let" | "for" | "(" | ","] => is_local,
+            _ => false,
+        };
+        let is_alternative = may_declare && is_misspelling(name, &lexeme.text);
+        return is_alternative.then(|| Clue::Alternative(lexeme.text.clone()));
+    }
+
+    match before {
+        [_, "let" | "for"] if is_local => Some(Clue::OutOfScope),
+        [_, "fn"] => Some(Clue::Function),
+        _ if lexeme.kind == Kind::String => Some(Clue::Alternative(format!("\"{name}\""))),
+        ["disk", "."] => Some(Clue::Alternative(format!("this.disk.{name}"))),
+        [owner @ ("this" | "msg"), "."] => Some(Clue::Alternative(format!("{owner}.{name}"))),
+        _ => None,
+    }
+}
+
+/// Explains the undefined variable at `index` by the tokens around it. `suggestion` lists the
+/// alternatives that the code has, and may be empty.
+fn advice_by_use(name: &str, lexemes: &[Lexeme], index: usize, suggestion: &str) -> Localized {
     let next = token_text_at(lexemes, index + 1);
-    let suggestion = Vec::from_iter(candidates).join("`, `");
-    habit("name", name).unwrap_or_else(|| match name {
-        "me" | "peers" | "majority" | "node_count" | "now" if next != "=" => needs_call(name),
-        "random" if next == "." => instead_of("random.…", "random(n)"),
-        _ if matches!(next, "=" | "+=" | "-=") && !suggestion.contains("this.") => localized!(
+    let is_query = matches!(name, "me" | "peers" | "majority" | "node_count" | "now");
+    let is_assigned = matches!(next, "=" | "+=" | "-=");
+    let expects_string =
+        matches!(two_tokens_before(lexemes, index), ["set_timer", "("] | ["type", ":"]);
+
+    if is_query && next != "=" {
+        needs_call(name)
+    } else if name == "random" && next == "." {
+        instead_of("random.…", "random(n)")
+    } else if is_assigned && !suggestion.contains("this.") {
+        localized!(
             "`{name}` is not defined; declare it with `let`, or write `this.{name}` for a field of \
              the node"
-        ),
-        _ if matches!([before(index, 2), before(index, 1)], ["set_timer", "("] | ["type", ":"])
-            && suggestion.is_empty() =>
-        {
-            instead_of(name, &format!("\"{name}\""))
-        }
-        _ if suggestion.is_empty() || API_FUNCTIONS.contains(&name) => {
-            localized!("`{name}` is neither a parameter nor a variable of this function")
-        }
-        _ => localized!(
-            "`{name}` is not declared with `let`; elsewhere, the code has `{suggestion}`"
-        ),
-    })
+        )
+    } else if expects_string && suggestion.is_empty() {
+        instead_of(name, &format!("\"{name}\""))
+    } else if suggestion.is_empty() || API_FUNCTIONS.contains(&name) {
+        localized!("`{name}` is neither a parameter nor a variable of this function")
+    } else {
+        localized!("`{name}` is not declared with `let`; elsewhere, the code has `{suggestion}`")
+    }
+}
+
+fn two_tokens_before(lexemes: &[Lexeme], index: usize) -> [&str; 2] {
+    [2, 1].map(|distance| token_text_at(lexemes, index.wrapping_sub(distance)))
 }
