@@ -1,7 +1,9 @@
 //! One exchange, with the digests as they were sent.
 
+use std::iter::successors;
+
 use quorate_core::diagrams::{
-    Arrow, Candidate, Comparison, DiagramSource, Fate, Figure, Look, Panel, Transit, names,
+    Arrow, Candidate, Comparison, DiagramSource, Fate, Figure, Look, Panel, Step, Transit, names,
 };
 use quorate_core::{NodeId, Tone, tr};
 
@@ -52,41 +54,65 @@ fn current_exchange(run: &DiagramSource<'_>, node: NodeId) -> Option<(NodeId, No
 pub(super) fn panels(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
     let followed = run.selected.unwrap_or(NodeId::new(0));
     let messages = run.messages::<Message>();
-    let find =
-        |matches: &dyn Fn(Sent<'_>) -> bool| messages.iter().copied().rfind(|sent| matches(*sent));
-    let own = find(&|(transit, message)| {
-        transit.from == followed && matches!(message, Message::Syn { .. })
-    });
-    let step = run.latest(&|step| {
-        step.node == followed
-            && step.input.is_some()
-            && Some(step.at) >= own.map(|(transit, _)| transit.sent_at)
-    });
-    let handled =
-        step.and_then(|step| find(&|(transit, _)| transit.fate == Fate::Delivered(step.event)));
-    let first =
-        std::iter::successors(handled, |last| find(&|request| responds_to(*last, request))).last();
-    let syn = first.filter(|(_, message)| matches!(message, Message::Syn { .. })).or(own);
-    let chain: Vec<_> =
-        std::iter::successors(syn, |last| find(&|response| responds_to(response, *last))).collect();
+    let syn = latest_syn(run, &messages, followed);
     let current = current_exchange(run, followed);
     let (node, partner) = syn.map(|(transit, _)| (transit.from, transit.to)).or(current)?;
+
+    // The Syn, the SynAck and the Ack, as far as they have been sent.
+    let response_to = |request: &Sent<'_>| {
+        messages.iter().copied().rfind(|response| responds_to(*response, *request))
+    };
+    let chain: Vec<_> = successors(syn, response_to).collect();
+    let outcome = run.latest(&|step| {
+        chain.iter().any(|(transit, _)| transit.fate == Fate::Delivered(step.event))
+    });
+
+    let title = tr!(run, "{node}'s exchange with {partner}");
+    let panels = [
+        Panel::new("exchange", title, lanes(run, [node, partner], &chain)),
+        digests(run, [node, partner], &chain).narrating(run, outcome),
+    ];
+    Some(panels.map(|panel| panel.past_unless(current == Some((node, partner)))))
+}
+
+/// The Syn of the exchange to show. This is the node's own latest Syn, unless the node has since
+/// reacted to a message whose Syn is still in the record.
+fn latest_syn<'a>(
+    run: &DiagramSource<'_>,
+    messages: &[Sent<'a>],
+    node: NodeId,
+) -> Option<Sent<'a>> {
+    let own_syn = messages
+        .iter()
+        .copied()
+        .rfind(|(transit, message)| transit.from == node && matches!(message, Message::Syn { .. }));
+    let since = own_syn.map_or(0, |(transit, _)| transit.sent_at);
+    let reaction =
+        run.latest(&|step| step.node == node && step.input.is_some() && step.at >= since);
+    reaction.and_then(|step| opening_syn(messages, step)).or(own_syn)
+}
+
+/// Follows the message that a step handled back to the Syn that opened its exchange.
+fn opening_syn<'a>(messages: &[Sent<'a>], step: &Step) -> Option<Sent<'a>> {
+    let mut sent =
+        *messages.iter().rfind(|(transit, _)| transit.fate == Fate::Delivered(step.event))?;
+    while !matches!(sent, (_, Message::Syn { .. })) {
+        sent = *messages.iter().rfind(|request| responds_to(sent, **request))?;
+    }
+    Some(sent)
+}
+
+/// The messages of an exchange, each with its digests and deltas.
+fn lanes(run: &DiagramSource<'_>, nodes: [NodeId; 2], chain: &[Sent<'_>]) -> Figure {
     let transits: Vec<_> = chain.iter().map(|&(transit, _)| transit).collect();
-    let mut figure =
-        run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
+    let mut figure = run.lanes(nodes.map(|node| (node, String::new())).into(), &transits, &[]);
     if let Figure::Lanes(lanes) = &mut figure {
-        for (arrow, (_, message)) in lanes.arrows.iter_mut().zip(&chain) {
+        for (arrow, (_, message)) in lanes.arrows.iter_mut().zip(chain) {
             arrow.name.clone_into(&mut arrow.label);
             arrow.details = contents(run, message);
         }
     }
-    let outcome = run
-        .latest(&|step| transits.iter().any(|transit| transit.fate == Fate::Delivered(step.event)));
-    let panels = [
-        Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure),
-        digests(run, [node, partner], &chain).narrating(run, outcome),
-    ];
-    Some(panels.map(|panel| panel.past_unless(current == Some((node, partner)))))
+    figure
 }
 
 /// Labels a message with the entries that it carries.
