@@ -372,53 +372,71 @@ fn shrink_group(trial: &mut Trial, cursor: &Cursor) -> Option<()> {
     None
 }
 
-/// Lists the simpler variants of an action. In a protocol that does not tolerate partitions, a
-/// one-way cut models a crashing node losing its last messages, so it must not become two-way.
+/// Lists the simpler variants of an action, in the order in which to try them.
 fn simpler_actions(action: &Action, allows_partitions: bool) -> Vec<Action> {
-    let smaller = |group: &Group| -> Vec<Group> {
-        let members: Vec<NodeId> = group.iter().collect();
-        let without =
-            |removed: &NodeId| Group::new(members.iter().copied().filter(|it| it != removed));
-        let has_several = members.len() > 1;
-        members.iter().filter(|_| has_several).map(without).collect()
-    };
-    let smaller_actions = |group: &Group, make: fn(Group) -> Action| {
-        smaller(group).into_iter().map(make).collect::<Vec<_>>()
+    let with_fewer_nodes = |group: &Group, make: fn(Group) -> Action| {
+        smaller_groups(group).into_iter().map(make).collect()
     };
     match action {
-        Action::Crash(group) => smaller_actions(group, Action::Crash),
-        Action::Start(group) => smaller_actions(group, Action::Start),
-        Action::Pause(group) => smaller_actions(group, Action::Pause),
-        Action::Resume(group) => smaller_actions(group, Action::Resume),
+        Action::Crash(group) => with_fewer_nodes(group, Action::Crash),
+        Action::Start(group) => with_fewer_nodes(group, Action::Start),
+        Action::Pause(group) => with_fewer_nodes(group, Action::Pause),
+        Action::Resume(group) => with_fewer_nodes(group, Action::Resume),
         Action::Cut { left, right, one_way } => {
-            let cut = |left: &Group, right: &Group, one_way| Action::Cut {
-                left: left.clone(),
-                right: right.clone(),
-                one_way,
-            };
-            let two_way = (*one_way && allows_partitions).then(|| cut(left, right, false));
-            let mut simpler: Vec<Action> = two_way.into_iter().collect();
-            simpler.extend(smaller(left).iter().map(|left| cut(left, right, *one_way)));
-            simpler.extend(smaller(right).iter().map(|right| cut(left, right, *one_way)));
-            simpler
+            simpler_cuts(left, right, *one_way, allows_partitions)
         }
         Action::Partition(groups) => {
             let without =
                 |index: usize| partition([&groups[..index], &groups[index + 1..]].concat());
             (0..groups.len()).filter_map(without).collect()
         }
-        Action::AddRule(rule) if rule.count != Some(1) => {
-            let counts = [Some(1), rule.count.map(|count| count / 2).filter(|count| *count > 1)];
-            let with_count = |count| MessageRule { count: Some(count), ..(**rule).clone() };
-            counts
-                .into_iter()
-                .flatten()
-                .map(|it| Action::AddRule(Box::new(with_count(it))))
-                .collect()
-        }
+        Action::AddRule(rule) => shorter_rules(rule),
         Action::Heal { .. } => vec![Action::HealAll],
         Action::Retry { client, to: Some(_) } => vec![Action::Retry { client: *client, to: None }],
         _ => Vec::new(),
+    }
+}
+
+/// Each nonempty group that lacks one member of `group`.
+fn smaller_groups(group: &Group) -> Vec<Group> {
+    let members: Vec<NodeId> = group.iter().collect();
+    if members.len() <= 1 {
+        return Vec::new();
+    }
+    let without =
+        |removed: &NodeId| Group::new(members.iter().copied().filter(|member| member != removed));
+    members.iter().map(without).collect()
+}
+
+/// Makes a cut two-way, or removes a node from one side. In a protocol that does not tolerate
+/// partitions, a one-way cut models a crashing node losing its last messages, so it stays one-way.
+fn simpler_cuts(
+    left: &Group,
+    right: &Group,
+    one_way: bool,
+    allows_partitions: bool,
+) -> Vec<Action> {
+    let mut cuts = Vec::new();
+    if one_way && allows_partitions {
+        cuts.push(Action::Cut { left: left.clone(), right: right.clone(), one_way: false });
+    }
+    for left in smaller_groups(left) {
+        cuts.push(Action::Cut { left, right: right.clone(), one_way });
+    }
+    for right in smaller_groups(right) {
+        cuts.push(Action::Cut { left: left.clone(), right, one_way });
+    }
+    cuts
+}
+
+/// Limits a rule to one message, or to half as many as before.
+fn shorter_rules(rule: &MessageRule) -> Vec<Action> {
+    let with_count =
+        |count| Action::AddRule(Box::new(MessageRule { count: Some(count), ..rule.clone() }));
+    match rule.count {
+        Some(1) => Vec::new(),
+        Some(count) if count / 2 > 1 => vec![with_count(1), with_count(count / 2)],
+        _ => vec![with_count(1)],
     }
 }
 
