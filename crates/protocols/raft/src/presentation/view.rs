@@ -63,67 +63,36 @@ impl Inspect<Disk> for Raft {
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let headline = text!("term {term}", term = disk.current_term);
         let mut view = NodeView::new(self.summary(disk), headline);
-        view.fields = durable_fields(disk);
+        view.relations = relations(self, disk);
+        view.fact = fact(self, disk);
+        view.group = voter_group(self, parameters);
+        view.badge = snapshot_badge(self, disk);
+        view.cell_rows.push(log_row(disk, self.commit_index, durable_index(self, disk)));
+        view.set_store(self.state_machine.store().iter());
+
+        let latest = &self.configurations.latest;
         let leader = self.leader.map_or(Value::Nothing, Value::Node);
+        view.fields = durable_fields(disk);
         view.fields.extend([
             Field::volatile(phrase!("commitIndex"), Value::Number(self.commit_index as i64)),
             Field::volatile(phrase!("lastApplied"), Value::Number(self.last_applied as i64)),
             Field::volatile(phrase!("leader"), leader),
+            Field::durable(phrase!("configuration"), Value::Text(voters(latest))),
         ]);
-        view.relations = relations(self, disk);
-        view.fact = fact(self, disk);
-        let mut durable_index = disk.last_index();
-        let tally = match &self.role {
-            Role::Follower => None,
-            Role::Candidate { votes } => {
-                let rule = rules::WINS_ELECTION.info();
-                Some(Tally { label: text!("votes" as raft), servers: *votes, rule })
-            }
-            Role::PreCandidate { votes } => {
-                let rule = rules::STARTS_ELECTION.info();
-                Some(Tally { label: text!("pre-votes"), servers: *votes, rule })
-            }
-            Role::Leader(leadership) => {
-                let own_progress = self.leader.and_then(|me| leadership.progress.get(me.index()));
-                durable_index = own_progress.map_or(0, |progress| progress.match_index);
-                view.tables.push(followers_table(leadership, self, disk));
-                replication_tally(leadership, self, disk).or_else(|| confirmation_tally(leadership))
-            }
-        };
-        let latest = &self.configurations.latest;
-        if let Some(tally) = tally {
+        if !latest.learners.is_empty() {
+            view.fields.push(Field::durable(phrase!("learners"), nodes(latest.learners)));
+        }
+
+        if let Role::Leader(leadership) = &self.role {
+            view.tables.push(followers_table(leadership, self, disk));
+        }
+        if let Some(tally) = current_tally(self, disk) {
             view.meter = Some(tally.meter(latest));
             if latest.is_joint() {
                 view.joint_meters = tally.joint_meters(latest);
                 view.tables.push(tally.joint_table(latest));
             }
         }
-        view.fields.push(Field::durable(phrase!("configuration"), Value::Text(voters(latest))));
-        if !latest.learners.is_empty() {
-            view.fields.push(Field::durable(phrase!("learners"), nodes(latest.learners)));
-        }
-        // The cluster view shows the voters only if the membership can vary.
-        let has_dynamic_membership =
-            self.configurations.index > 0 || Settings::of(parameters).spares > 0;
-        if has_dynamic_membership && self.member_status == MemberStatus::Voter {
-            let all_voters = latest.voters.iter().chain(latest.old_voters.iter());
-            // Hash the voter IDs into a group ID, so that servers with the same voters are drawn as
-            // one group.
-            let digits = all_voters.map(|voter| voter.index() as u64 + 1);
-            let id = digits.fold(0, |id: u64, digit| id.wrapping_mul(131).wrapping_add(digit));
-            view.group = Some(NodeGroup { id, label: group_label(latest) });
-        }
-        let incoming_badge = self
-            .incoming_snapshot
-            .as_ref()
-            .map(|transfer| text!("snapshot chunk {count}", count = transfer.received_count));
-        let snapshot_badge = disk
-            .snapshot
-            .as_ref()
-            .map(|snapshot| text!("snapshot to #{index}", index = snapshot.last.index));
-        view.badge = incoming_badge.or(snapshot_badge);
-        view.cell_rows.push(log_row(disk, self.commit_index, durable_index));
-        view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view.tables.push(sessions_table(self));
         view
@@ -136,6 +105,58 @@ impl Inspect<Disk> for Raft {
         view.cell_rows.push(log_row(disk, 0, disk.last_index()));
         view
     }
+}
+
+/// The quorum that the server is collecting, if any.
+fn current_tally(server: &Raft, disk: &Disk) -> Option<Tally> {
+    match &server.role {
+        Role::Follower => None,
+        Role::Candidate { votes } => {
+            let rule = rules::WINS_ELECTION.info();
+            Some(Tally { label: text!("votes" as raft), servers: *votes, rule })
+        }
+        Role::PreCandidate { votes } => {
+            let rule = rules::STARTS_ELECTION.info();
+            Some(Tally { label: text!("pre-votes"), servers: *votes, rule })
+        }
+        Role::Leader(leadership) => {
+            replication_tally(leadership, server, disk).or_else(|| confirmation_tally(leadership))
+        }
+    }
+}
+
+/// The last entry that is shown as durable. Only a leader tracks this, as its own match index.
+fn durable_index(server: &Raft, disk: &Disk) -> u64 {
+    let Role::Leader(leadership) = &server.role else { return disk.last_index() };
+    let own_progress = server.leader.and_then(|me| leadership.progress.get(me.index()));
+    own_progress.map_or(0, |progress| progress.match_index)
+}
+
+/// The group in which a voter is drawn. The cluster view shows it only if the membership can vary.
+fn voter_group(server: &Raft, parameters: &Parameters) -> Option<NodeGroup> {
+    const HASH_BASE: u64 = 131;
+    let has_dynamic_membership =
+        server.configurations.index > 0 || Settings::of(parameters).spares > 0;
+    if !has_dynamic_membership || server.member_status != MemberStatus::Voter {
+        return None;
+    }
+
+    // Hash the voter IDs into a group ID, so that servers with the same voters are drawn as one
+    // group.
+    let latest = &server.configurations.latest;
+    let all_voters = latest.voters.iter().chain(latest.old_voters.iter());
+    let digits = all_voters.map(|voter| voter.index() as u64 + 1);
+    let id = digits.fold(0, |id: u64, digit| id.wrapping_mul(HASH_BASE).wrapping_add(digit));
+    Some(NodeGroup { id, label: group_label(latest) })
+}
+
+/// The progress of an incoming snapshot, or else the extent of the stored one.
+fn snapshot_badge(server: &Raft, disk: &Disk) -> Option<Text> {
+    if let Some(transfer) = &server.incoming_snapshot {
+        return Some(text!("snapshot chunk {count}", count = transfer.received_count));
+    }
+    let snapshot = disk.snapshot.as_ref()?;
+    Some(text!("snapshot to #{index}", index = snapshot.last.index))
 }
 
 /// The votes during an election, and otherwise the last entry.
