@@ -375,43 +375,58 @@ fn delivery(run: &DiagramSource<'_>, node: &Totem, message: &RegularMessage) -> 
 /// The evidence for a processor's latest delivery, and for the message that it must deliver next.
 fn conditions(run: &DiagramSource<'_>, node: &Totem) -> Option<Panel> {
     let me = node.me;
-    let row = |message: &RegularMessage, arus: &[u64], is_delivered| {
-        let seq = message.seq;
-        let gap = node.ring.gaps().next().filter(|gap| *gap < seq);
-        let condition = if message.safe {
-            tr!(run, "token aru ≥ {seq} twice")
-        } else {
-            tr!(run, "no earlier gap").to_owned()
-        };
-        let evidence = match (gap, arus) {
-            (Some(gap), _) => tr!(run, "#{gap} missing"),
-            (None, [first, second]) if message.safe => {
-                tr!(run, "aru {first}, then {second}")
-            }
-            _ => tr!(run, "no gap").to_owned(),
-        };
-        let result =
-            if is_delivered { tr!(run, "deliver").to_owned() } else { tr!(run, "wait").to_owned() };
-        ([label(message), condition, evidence, result], is_delivered)
-    };
-    let delivered = node.log.last().filter(|message| message.ring == node.ring.id).map(|message| {
-        let evidence = delivery_step(run, me, message).and_then(snapshot);
-        row(message, evidence.map_or(&[], |it| &it.arus), true)
-    });
+    let ring = &node.ring;
+    let mut rows = Vec::new();
+
+    // A delivery is explained by what the processor knew at the time.
+    if let Some(delivered) = node.log.last()
+        && delivered.ring == ring.id
+    {
+        let at_delivery = delivery_step(run, me, delivered).and_then(snapshot);
+        let arus = at_delivery.map_or(&[][..], |state| &state.arus);
+        let [condition, evidence] = delivery_condition(run, node, delivered, arus);
+        rows.push(([label(delivered), condition, evidence, tr!(run, "deliver").to_owned()], true));
+    }
+
     let next = known_messages(node)
-        .find(|message| message.ring == node.ring.id && message.seq > node.ring.delivered_seq);
-    let rows: Vec<_> = delivered
-        .into_iter()
-        .chain(next.map(|message| row(message, &last_arus(node), false)))
-        .collect();
+        .find(|message| message.ring == ring.id && message.seq > ring.delivered_seq);
+    if let Some(next) = next {
+        let [condition, evidence] = delivery_condition(run, node, next, &last_arus(node));
+        rows.push(([label(next), condition, evidence, tr!(run, "wait").to_owned()], false));
+    }
+    if rows.is_empty() {
+        return None;
+    }
+
     let headings = [
         tr!(run, "Message").to_owned(),
         tr!(run, "Condition").to_owned(),
         tr!(run, "At {me}"),
         tr!(run, "Result").to_owned(),
     ];
-    (!rows.is_empty()).then(|| {
-        Panel::new("delivery", tr!(run, "Can {me} deliver?"), Figure::text_table(headings, rows))
-            .key(Look::Solid(Tone::Leader), tr!(run, "✓ delivered").to_owned())
-    })
+    let panel =
+        Panel::new("delivery", tr!(run, "Can {me} deliver?"), Figure::text_table(headings, rows));
+    Some(panel.key(Look::Solid(Tone::Leader), tr!(run, "✓ delivered").to_owned()))
+}
+
+/// The condition for delivering a message, and the processor's evidence. Every message waits for
+/// the earlier ones, and a safe message also for two visits of the token, whose `arus` are given.
+fn delivery_condition(
+    run: &DiagramSource<'_>,
+    node: &Totem,
+    message: &RegularMessage,
+    arus: &[u64],
+) -> [String; 2] {
+    let seq = message.seq;
+    let condition = if message.safe {
+        tr!(run, "token aru ≥ {seq} twice")
+    } else {
+        tr!(run, "no earlier gap").to_owned()
+    };
+    let evidence = match (node.ring.gaps().next(), arus) {
+        (Some(gap), _) if gap < seq => tr!(run, "#{gap} missing"),
+        (_, [first, second]) if message.safe => tr!(run, "aru {first}, then {second}"),
+        _ => tr!(run, "no gap").to_owned(),
+    };
+    [condition, evidence]
 }
