@@ -191,48 +191,83 @@ impl Scanner<'_> {
     }
 
     /// Instruments an access to a variable or `this`, including any field accesses and indexing.
+    ///
+    /// An access is a reference if it is assigned to, receives a method call or is passed by
+    /// reference. A reference may modify the variable, and any other access copies a value.
     fn meter_variable(&mut self, start: usize) {
-        let (name, end) = (self.token_text(start), self.chain_end(start));
-        let (next, method) = (self.token_text(end + 1), self.token_text(end + 2));
+        let end = self.chain_end(start);
+        let next = self.token_text(end + 1);
+        let method = is_dot(next).then_some(end + 2);
         let is_reference =
-            is_assignment(next) || is_dot(next) || self.is_passed_by_reference(start);
-        if is_reference {
-            let only_reads =
-                self.is_built_in(method, QUERIES) || self.is_built_in(method, READ_ONLY_METHODS);
-            let parameter = self.outline.function_at(start).and_then(|it| it.parameters.first());
-            if !(is_dot(next) && only_reads) && parameter.is_some_and(|it| it == name) {
-                self.record_mutation(start);
-            }
+            is_assignment(next) || method.is_some() || self.is_passed_by_reference(start);
+
+        if !is_reference {
+            self.meter_copy(start, end);
+            self.hook_read(start, end);
+            return;
         }
-        let is_length = is_dot(next) && self.is_length(end + 2);
-        let last = if is_length { end + 3 } else { end };
-        let is_consumed = self.is_consumed(start, last);
-        // Copying a constant also clears its read-only flag.
-        let is_constant = !is_consumed && self.outline.defines(name);
-        let is_ordered = !is_reference && self.is_ordering_operand(start, end);
-        if !is_reference
-            && (end > start
-                || name == "this"
-                || is_constant
-                || self.metered_variables.contains(name))
+
+        let only_reads = method.is_some_and(|method| self.is_read_only(self.token_text(method)));
+        if !only_reads && self.is_first_parameter(start) {
+            self.record_mutation(start);
+        }
+
+        // A hook can also read `len()`, which is the only call that a path may contain.
+        if let Some(method) = method
+            && self.is_length(method)
         {
+            let parentheses = method + 1;
+            self.hook_read(start, parentheses);
+        }
+    }
+
+    fn is_read_only(&self, method: &str) -> bool {
+        self.is_built_in(method, QUERIES) || self.is_built_in(method, READ_ONLY_METHODS)
+    }
+
+    /// True if the token names the first parameter of the function that contains it.
+    fn is_first_parameter(&self, index: usize) -> bool {
+        let function = self.outline.function_at(index);
+        let parameter = function.and_then(|function| function.parameters.first());
+        parameter.is_some_and(|parameter| parameter == self.token_text(index))
+    }
+
+    /// Meters the copy that the tokens `start..=end` make, unless the variable resolver does, and
+    /// marks an operand of an ordering comparison.
+    fn meter_copy(&mut self, start: usize, end: usize) {
+        let name = self.token_text(start);
+        let is_ordered = self.is_ordering_operand(start, end);
+        // Copying a constant also clears its read-only flag.
+        let is_escaping_constant = !self.is_consumed(start, end) && self.outline.defines(name);
+        let needs_call = end > start
+            || name == "this"
+            || is_escaping_constant
+            || self.metered_variables.contains(name);
+
+        if needs_call {
             let method = if is_ordered { OPERAND_METHOD } else { COPY_METHOD };
             self.insert(end, true, format!(".{method}()"));
         } else if is_ordered && !self.is_in_closure() {
             self.insert(start, false, format!("{OPERAND_PREFIX}{}_", self.lexemes[start].line));
         }
+    }
+
+    /// Lets a hook read the tokens `start..=end`, if they are a path that no other hook covers.
+    fn hook_read(&mut self, start: usize, end: usize) {
+        let is_bare_variable = end == start;
+        let is_covered = start < self.path_end;
         // Hooks cannot be used in a closure, because the closure would capture the hook variable.
-        let is_element = !is_consumed && self.is_element(start, last);
-        let can_read = (is_consumed || is_element)
-            && last > start
-            && start >= self.path_end
-            && !self.is_in_closure();
-        if can_read
-            && (is_length || !is_reference)
-            && let Some(path) = self.path(start..last + 1)
+        if is_bare_variable || is_covered || self.is_in_closure() {
+            return;
+        }
+
+        let is_consumed = self.is_consumed(start, end);
+        let is_element = !is_consumed && self.is_element(start, end);
+        if (is_consumed || is_element)
+            && let Some(path) = self.path(start..end + 1)
         {
-            self.insert_read(start, last, Hook { probe: None, path: Some(path), is_element });
-            self.path_end = last + 1;
+            self.insert_read(start, end, Hook { probe: None, path: Some(path), is_element });
+            self.path_end = end + 1;
         }
     }
 
