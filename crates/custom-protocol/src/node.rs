@@ -317,65 +317,97 @@ impl RhaiNode {
                 .push(Effect::Rule(Box::new(rule.fired([env.me.into(), role.label.into()]))));
         }
     }
-}
 
-impl AnyNode for RhaiNode {
-    fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
-        self.node_count = env.nodes;
-        self.lines.clear();
-        self.last_effects.clear();
-        let accepted =
-            self.record_input(input, env).filter(|(it, _)| self.definition.handlers.contains(it));
-        let Some((handler, arguments)) = accepted else { return false };
-        let disk_before = Digest::of(self.disk());
-        let logs_roles = env.rule_logging != RuleLogging::Off && handler != Handler::Start;
-        let role_before = logs_roles.then(|| view::summary(self).role);
-        let (outputs, outcome) = self.run(handler, &arguments, env);
-        if env.rule_logging == RuleLogging::All {
-            for (line, text) in &outputs.prints {
-                let arguments = [env.me.into(), PooledString::new(text).into(), (*line).into()];
-                env.effects.push(Effect::Rule(Box::new(PRINTS.fired(arguments))));
-            }
+    /// Stops the node because its handler failed.
+    fn halt(&mut self, error: Diagnostic, env: &mut Env<'_>) {
+        let excuse = topic::excuse(self.definition, &error);
+        let reason = excuse.unwrap_or_else(|| view::text(error.with_line().pooled()));
+        env.effects.push(Effect::Halt(Box::new(reason)));
+        self.error = Some(error);
+        self.questions.clear();
+    }
+
+    fn log_firings(&mut self, firings: Vec<Firing>, env: &mut Env<'_>) {
+        if env.rule_logging != RuleLogging::All {
+            return;
         }
-        if let Err(error) = outcome {
-            if let (Some(reason), Handler::Command) = (outputs.refusal, handler) {
-                self.last_input = LastInput::Refused(reason);
-                return false;
-            }
-            let excuse = topic::excuse(self.definition, &error);
-            let reason = excuse.unwrap_or_else(|| view::text(error.with_line().pooled()));
-            env.effects.push(Effect::Halt(Box::new(reason)));
-            self.error = Some(error);
-            self.questions.clear();
-            return false;
+        self.firings = firings;
+        for (call, firing) in (0..).zip(&self.firings) {
+            let fired = firing.narrate(self.definition, env.me, call);
+            env.effects.push(Effect::Rule(Box::new(fired)));
         }
-        if let Some(previous) = role_before {
-            self.log_role_change(previous, env);
-        }
+    }
+
+    /// Passes a handler's effects to the simulator, and keeps what the properties read.
+    fn emit_effects(&mut self, effects: Vec<Effect>, env: &mut Env<'_>) {
         if self.definition.plan.needs_effects() {
-            self.last_effects.clone_from(&outputs.effects);
+            self.last_effects.clone_from(&effects);
         }
-        if env.rule_logging == RuleLogging::All {
-            self.firings = outputs.firings;
-            for (call, firing) in (0..).zip(&self.firings) {
-                env.effects.push(Effect::Rule(Box::new(firing.narrate(
-                    self.definition,
-                    env.me,
-                    call,
-                ))));
-            }
-        }
-        for effect in outputs.effects {
+        for effect in effects {
             if let Effect::Deliver(delivery) = &effect {
                 self.delivered.push((delivery.slot, delivery.content));
             }
             env.effects.push(effect);
         }
-        let has_open_prompt = handler != Handler::Answer && !self.questions.is_empty();
-        self.questions.extend(outputs.questions);
-        if let Some(question) = self.questions.first().filter(|_| !has_open_prompt) {
+    }
+
+    /// Queues a handler's questions. Only the first in the queue is open, until it is answered.
+    fn queue_questions(
+        &mut self,
+        questions: Vec<Rc<Question>>,
+        handler: Handler,
+        env: &mut Env<'_>,
+    ) {
+        let may_open = self.questions.is_empty() || handler == Handler::Answer;
+        self.questions.extend(questions);
+        if may_open && let Some(question) = self.questions.first() {
             question.open(env);
         }
+    }
+}
+
+fn log_prints(outputs: &HandlerCall, env: &mut Env<'_>) {
+    if env.rule_logging != RuleLogging::All {
+        return;
+    }
+    for (line, text) in &outputs.prints {
+        let arguments = [env.me.into(), PooledString::new(text).into(), (*line).into()];
+        env.effects.push(Effect::Rule(Box::new(PRINTS.fired(arguments))));
+    }
+}
+
+impl AnyNode for RhaiNode {
+    /// Runs the handler for the input, if there is one. Returns true if it changed the disk.
+    fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
+        self.node_count = env.nodes;
+        self.lines.clear();
+        self.last_effects.clear();
+        let Some((handler, arguments)) = self.record_input(input, env) else { return false };
+        if !self.definition.handlers.contains(&handler) {
+            return false;
+        }
+
+        let disk_before = Digest::of(self.disk());
+        let logs_roles = env.rule_logging != RuleLogging::Off && handler != Handler::Start;
+        let role_before = logs_roles.then(|| view::summary(self).role);
+        let (outputs, outcome) = self.run(handler, &arguments, env);
+
+        // What a failed handler printed helps to debug it, but its other outputs are discarded.
+        log_prints(&outputs, env);
+        if let Err(error) = outcome {
+            match (handler, outputs.refusal) {
+                (Handler::Command, Some(reason)) => self.last_input = LastInput::Refused(reason),
+                _ => self.halt(error, env),
+            }
+            return false;
+        }
+
+        if let Some(previous) = role_before {
+            self.log_role_change(previous, env);
+        }
+        self.log_firings(outputs.firings, env);
+        self.emit_effects(outputs.effects, env);
+        self.queue_questions(outputs.questions, handler, env);
         Digest::of(self.disk()) != disk_before
     }
 
