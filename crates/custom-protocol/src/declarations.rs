@@ -209,6 +209,7 @@ impl Declarations {
             let message = localized!("`{CONSTANT}` must be a map");
             return Err(outline.error_in_constant(CONSTANT, CONSTANT, message));
         }
+
         // Other API versions may have different keys, so report a version mismatch first.
         if declared.get("api").is_some_and(|version| version.as_int() != Some(API_VERSION)) {
             let message = localized!(
@@ -217,27 +218,47 @@ impl Declarations {
             );
             return Err(outline.error_in_constant(CONSTANT, "api", message));
         }
-        let error =
+
+        let error_at =
             |key, error: Localized| outline.error_in_constant(CONSTANT, key, error.within(key));
         for (key, value) in declared.entries() {
-            self.set(key, value, outline).map_err(|it| error(key, it))?;
+            self.set(key, value, outline).map_err(|error| error_at(key, error))?;
         }
-        let is_setting = |id: &str| id == DEADLINE || self.settings.iter().any(|it| it.0 == id);
-        if self.initial.iter().any(|it| is_setting(&it.id)) {
-            return Err(error("initial", localized!("is already in use").within("id")));
+
+        // The remaining rules relate several keys, so they wait until all of them have been read.
+        if self.initial.iter().any(|input| self.is_setting(&input.id)) {
+            return Err(error_at("initial", localized!("is already in use").within("id")));
         }
-        // A link's commands are checked against its initial settings, so ranges must not change.
-        let bounds = outline.functions.iter().filter(|it| self.computes_input(&it.name.text));
-        let code: Vec<_> = bounds.flat_map(|it| outline.reachable_from(it)).collect();
+        self.fix_input_settings(outline);
+        self.fix_clock_settings().map_err(|error| error_at("clocks", error))
+    }
+
+    fn is_setting(&self, name: &str) -> bool {
+        name == DEADLINE || self.settings.iter().any(|(id, _)| id == name)
+    }
+
+    /// Marks as fixed each setting that an input's function may read. A link's commands are checked
+    /// against its initial settings, so their ranges must not change.
+    fn fix_input_settings(&mut self, outline: &Outline) {
+        let code: Vec<_> = outline
+            .functions
+            .iter()
+            .filter(|function| self.computes_input(&function.name.text))
+            .flat_map(|function| outline.reachable_from(function))
+            .collect();
         for (id, setting) in &mut self.settings {
-            setting.is_fixed |= code.iter().any(|it| it.text == *id);
+            setting.is_fixed |= code.iter().any(|lexeme| lexeme.text == *id);
         }
-        for bound in self.clocks.iter().flat_map(|it| [&it.offset, &it.drift]) {
-            if let Bound::Setting(name) = bound {
-                let setting = self.settings.iter_mut().find(|it| it.0 == *name);
-                let unknown = || error("clocks", localized!("names the unknown setting {name}"));
-                // The errors of the clocks are drawn once, at the start of a run.
-                setting.ok_or_else(unknown)?.1.is_fixed = true;
+    }
+
+    /// Marks as fixed each setting that bounds the clocks' errors, because those are drawn once, at
+    /// the start of a run.
+    fn fix_clock_settings(&mut self) -> Result<(), Localized> {
+        for bound in self.clocks.iter().flat_map(|clocks| [&clocks.offset, &clocks.drift]) {
+            let Bound::Setting(name) = bound else { continue };
+            match self.settings.iter_mut().find(|(id, _)| id == name) {
+                Some((_, setting)) => setting.is_fixed = true,
+                None => return Err(localized!("names the unknown setting {name}")),
             }
         }
         Ok(())
