@@ -96,6 +96,29 @@ impl Spec for Paxos {
     }
 }
 
+/// A phase 1b message, with the ballot and the value of the acceptor's latest vote.
+struct Promise {
+    acceptor_bit: u32,
+    voted: i8,
+    value: u8,
+}
+
+/// True if every member of a quorum has promised, and either none has voted or one voted for
+/// `value` in the highest ballot that they report.
+fn shows_safe(promises: &[Promise], members: u32, value: u8) -> bool {
+    let from_members = || promises.iter().filter(|promise| members & promise.acceptor_bit != 0);
+    let responders = from_members().fold(0, |set, promise| set | promise.acceptor_bit);
+    if responders != members {
+        return false;
+    }
+    match from_members().map(|promise| promise.voted).max() {
+        Some(highest @ 0..) => {
+            from_members().any(|promise| promise.voted == highest && promise.value == value)
+        }
+        _ => true,
+    }
+}
+
 impl Paxos {
     fn with_message(&self, message: Message) -> Self {
         let mut successor = self.clone();
@@ -106,36 +129,31 @@ impl Paxos {
     /// The phase 2a guard. True if the ballot has no proposal yet and the promises from some quorum
     /// show that the value is safe.
     fn may_propose(&self, ballot: i8, value: u8, quorum: usize) -> bool {
-        let mut proposed = self.messages.iter().filter_map(|message| match message {
-            Message::Phase2a { ballot, .. } => Some(*ballot),
-            _ => None,
+        let has_proposal = self.messages.iter().any(|message| match *message {
+            Message::Phase2a { ballot: proposed, .. } => proposed == ballot,
+            _ => false,
         });
-        if proposed.any(|other| other == ballot) {
+        if has_proposal {
             return false;
         }
-        let promises: Vec<(u8, i8, u8)> = self
-            .messages
-            .iter()
-            .filter_map(|message| match *message {
-                Message::Phase1b { acceptor, ballot: promised_ballot, voted, value }
-                    if promised_ballot == ballot =>
-                {
-                    Some((acceptor, voted, value))
-                }
-                _ => None,
-            })
-            .collect();
-        let shows_safe = |set: u32| {
-            let quorum_promises = promises.iter().filter(|(acceptor, ..)| set >> acceptor & 1 == 1);
-            let responders = quorum_promises
-                .clone()
-                .fold(0_u32, |responders, (acceptor, ..)| responders | 1 << acceptor);
-            let highest = quorum_promises.clone().map(|(_, voted, _)| *voted).max().unwrap_or(-1);
-            let mut votes = quorum_promises.filter(|(_, voted, _)| *voted == highest);
-            responders == set && (highest < 0 || votes.any(|(_, _, voted_for)| *voted_for == value))
-        };
-        let mut sets = 0..1_u32 << self.acceptors.len();
-        sets.any(|set| set.count_ones() as usize == quorum && shows_safe(set))
+
+        // A set of acceptors is a mask with one bit for each.
+        let all_sets = 0..1_u32 << self.acceptors.len();
+        let mut quorums = all_sets.filter(|set| set.count_ones() as usize == quorum);
+        let promises = self.promises(ballot);
+        quorums.any(|members| shows_safe(&promises, members, value))
+    }
+
+    fn promises(&self, promised_ballot: i8) -> Vec<Promise> {
+        let mut promises = Vec::new();
+        for message in &self.messages {
+            if let Message::Phase1b { acceptor, ballot, voted, value } = *message
+                && ballot == promised_ballot
+            {
+                promises.push(Promise { acceptor_bit: 1 << acceptor, voted, value });
+            }
+        }
+        promises
     }
 
     /// Adds the successor states for an acceptor's phase 1b and phase 2b actions to `next`.
