@@ -14,7 +14,10 @@ use quorate_player::{Command, Mode, Player, draft_steps};
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::{ANNOTATIONS_MAX, PARAGRAPH_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_simulator::Timestamp;
-use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_state, use_state_eq};
+use yew::{
+    Callback, Html, MouseEvent, UseStateSetter, component, hook, html, use_effect_with, use_state,
+    use_state_eq,
+};
 
 use super::button;
 use crate::navigation::start_run;
@@ -52,6 +55,10 @@ impl Draft {
             !lesson.steps.is_empty() && (sim.app.run.drafts_lesson || now.tick == 0);
         let draft = Self { lesson, expanded_index: 0 };
         if starts_at_top { draft } else { draft.expand_step_at(now) }
+    }
+
+    fn expanded_step(&self) -> Option<&LessonStep> {
+        self.lesson.steps.get(self.expanded_index)
     }
 
     /// Expands the step at the given time, creating it if necessary.
@@ -132,6 +139,8 @@ pub(crate) fn LessonEditor() -> Html {
     html! { if is_ready { <Steps /> } }
 }
 
+/// Lists the steps, with a form for the expanded one. While the run is at that step's time, the
+/// step also appears as students will see it.
 #[component]
 fn Steps() -> Html {
     // The student link is compressed once it is long.
@@ -141,43 +150,25 @@ fn Steps() -> Html {
     let state = use_state(|| Draft::open(&sim, now));
     let selected = use_state_eq(|| None::<SelectedPhrase>);
     let shows_run = use_state_eq(|| false);
-    let onchange = {
-        let (session, state) = (sim.session.clone(), state.setter());
-        Callback::from(move |mut draft: Draft| {
-            draft.lesson.derive_staging();
-            let title = Some(draft.lesson.title.to_string()).filter(|it| !it.is_empty());
-            session.send(Command::SetTitle(title));
-            let annotations = draft.lesson.annotations();
-            state.set(draft);
-            session.send(Command::SetAnnotations(annotations));
-        })
-    };
     let draft = &*state;
+    let onchange = save_draft(&sim, state.setter());
+    use_initial_step(&sim, draft, now, &onchange);
+
+    // A selected phrase belongs to the expanded step, so it does not survive a change of step.
     let (steps, index) = (&draft.lesson.steps, draft.expanded_index);
-    let first_tick = steps.get(index).map(|step| step.at.tick).filter(|tick| *tick != now.tick);
-    let is_drafted = sim.app.run.drafts_lesson;
-    let (session, save) = (sim.session.clone(), edit(draft, &onchange, |_, ()| ()));
-    use_effect_with((), move |()| {
-        browser::focus(HEADING_ID);
-        if is_drafted {
-            save.emit(());
-        }
-        if let Some(tick) = first_tick {
-            session.seek(tick);
-        }
-    });
     let on_select = selected.setter().to_callback();
     use_effect_with((index, steps.len()), {
         let on_select = on_select.clone();
         move |_| on_select.emit(None)
     });
-    let add = edit(draft, &onchange, move |draft, ()| *draft = draft.clone().expand_step_at(now));
-    let can_add = !sim.is_playing() && steps.iter().all(|step| step.at.tick != now.tick);
-    let shown = steps.get(index).filter(|step| step.at.tick == now.tick);
+
+    let expanded = draft.expanded_step();
+    let set_step = edit(draft, &onchange, move |draft, step| draft.lesson.steps[index] = step);
+    let form = expanded.map(|step| step_form(&sim, step, &set_step, &on_select));
+    let shown = expanded.filter(|step| step.at.tick == now.tick);
     // At a goal, the teacher tries out a solution in the run itself.
     let has_picture = shown.is_some_and(|step| !matches!(step.task, Task::Goal(_)));
-    let set_step = edit(draft, &onchange, move |draft, step| draft.lesson.steps[index] = step);
-    let form = steps.get(index).map(|step| step_form(&sim, step, &set_step, &on_select));
+
     let teacher = sim.clone();
     html! {
         <>
@@ -191,18 +182,8 @@ fn Steps() -> Html {
                         move || teacher.pause_for(AppAction::SetEditing(false))) }
                 </header>
                 { lesson_form(&sim, draft, &onchange) }
-                <ol>
-                    { for (0..steps.len()).map(|it| {
-                        step_item(&sim, draft, it, form.clone().filter(|_| it == index), &onchange)
-                    }) }
-                </ol>
-                if can_add {
-                    { button(Icon::Plus, tr!(sim, "Add a step here"), move || add.emit(())) }
-                } else {
-                    <p class="faint">
-                        { tr!(sim, "To add a step, pause the run at another time.") }
-                    </p>
-                }
+                { step_list(&sim, draft, form, &onchange) }
+                { add_step_button(&sim, draft, now, &onchange) }
                 if has_picture {
                     <Switch label={tr!(sim, "Show the run, to add actions")} on={*shows_run}
                         onchange={shows_run.setter().to_callback()} />
@@ -215,6 +196,45 @@ fn Steps() -> Html {
             }
         </>
     }
+}
+
+/// Returns a callback that stores an edited draft, and writes its title and steps to the run.
+fn save_draft(sim: &SimulatorContext, state: UseStateSetter<Draft>) -> Callback<Draft> {
+    let session = sim.session.clone();
+    Callback::from(move |mut draft: Draft| {
+        draft.lesson.derive_staging();
+        let title = Some(draft.lesson.title.to_string()).filter(|title| !title.is_empty());
+        session.send(Command::SetTitle(title));
+        let annotations = draft.lesson.annotations();
+        state.set(draft);
+        session.send(Command::SetAnnotations(annotations));
+    })
+}
+
+/// When the editor opens, takes the focus and moves the run to the expanded step.
+#[hook]
+fn use_initial_step(
+    sim: &SimulatorContext,
+    draft: &Draft,
+    now: Timestamp,
+    onchange: &Callback<Draft>,
+) {
+    let step_tick = draft.expanded_step().map(|step| step.at.tick);
+    let is_drafted = sim.app.run.drafts_lesson;
+    let session = sim.session.clone();
+    let save = edit(draft, onchange, |_, ()| ());
+    use_effect_with((), move |()| {
+        browser::focus(HEADING_ID);
+        // Steps that were drafted from the narration are not in the run yet.
+        if is_drafted {
+            save.emit(());
+        }
+        if let Some(tick) = step_tick
+            && tick != now.tick
+        {
+            session.seek(tick);
+        }
+    });
 }
 
 /// Renders the fields that belong to no step.
@@ -237,6 +257,38 @@ fn lesson_form(sim: &SimulatorContext, draft: &Draft, onchange: &Callback<Draft>
     }
 }
 
+/// Adds a step at the playback time. The run must be paused, at a time that has no step yet.
+fn add_step_button(
+    sim: &SimulatorContext,
+    draft: &Draft,
+    now: Timestamp,
+    onchange: &Callback<Draft>,
+) -> Html {
+    let has_step = draft.lesson.steps.iter().any(|step| step.at.tick == now.tick);
+    let add = edit(draft, onchange, move |draft, ()| *draft = draft.clone().expand_step_at(now));
+    html! {
+        if sim.is_playing() || has_step {
+            <p class="faint">{ tr!(sim, "To add a step, pause the run at another time.") }</p>
+        } else {
+            { button(Icon::Plus, tr!(sim, "Add a step here"), move || add.emit(())) }
+        }
+    }
+}
+
+/// Renders a row for each step, and `form` below the expanded one.
+fn step_list(
+    sim: &SimulatorContext,
+    draft: &Draft,
+    mut form: Option<Html>,
+    onchange: &Callback<Draft>,
+) -> Html {
+    let items = (0..draft.lesson.steps.len()).map(|index| {
+        let form = if index == draft.expanded_index { form.take() } else { None };
+        step_item(sim, draft, index, form, onchange)
+    });
+    html! { <ol>{ for items }</ol> }
+}
+
 fn step_item(
     sim: &SimulatorContext,
     draft: &Draft,
@@ -255,7 +307,7 @@ fn step_item(
     let delete = edit(draft, onchange, move |draft, _: MouseEvent| {
         draft.lesson.steps.remove(index);
         draft.expanded_index -= usize::from(index < draft.expanded_index);
-        if let Some(step) = draft.lesson.steps.get(draft.expanded_index) {
+        if let Some(step) = draft.expanded_step() {
             session.seek(step.at.tick);
         }
     });
