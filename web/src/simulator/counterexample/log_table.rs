@@ -1,5 +1,7 @@
 //! The logs of all nodes, with a mark on the entry that a violation names.
 
+use std::ops::RangeInclusive;
+
 use quorate_core::{Argument, Cell, CellRow, Language, NodeId, NodeView, Position, Status, tr};
 use quorate_player::Session;
 use yew::{Html, classes, html};
@@ -62,34 +64,30 @@ pub(crate) fn log_table(
     let nodes = (0..session.world().setup().nodes).map(NodeId::new);
     let views: Vec<_> = nodes.filter_map(|node| Some((node, session.view(node)?))).collect();
     let logs = || views.iter().filter_map(|(_, view)| view.cell_rows.first());
-    let longest = logs().filter_map(last_index).max()?.max(1);
-    let last = evidence.index.map_or(longest, |index| longest.clamp(index, index + 1));
-    let indexes = last.saturating_sub(COLUMNS_MAX) + 1..=last;
+    let longest = logs().filter_map(last_index).max()?;
+    let indexes = shown_indexes(longest, evidence.index);
     let unit = logs().next()?.position.as_str(language);
+
     let is_at_violation = session.world().events() == trace.site.event;
-    let own_log = evidence.node.and_then(|node| views.get(node.index())?.1.cell_rows.first());
+    let cells = Cells {
+        named_index: if is_at_violation { evidence.index } else { None },
+        named_node: evidence.node,
+        named_log: evidence.node.and_then(|node| views.get(node.index())?.1.cell_rows.first()),
+        violation_number: trace.steps.len(),
+        column,
+        language,
+    };
     let rows = views.iter().map(|(node, view)| {
         let log = view.cell_rows.first();
-        let cells = indexes.clone().map(|index| {
-            let is_named = is_at_violation && evidence.index == Some(index);
-            let is_marked = is_named && evidence.node.is_none_or(|it| it == *node);
-            entry(log, index, is_named, is_marked.then_some(trace.steps.len()), language)
-        });
-        let recorded = column.and_then(|it| it.indexes.get(node.index()));
-        let recorded = recorded.map(|index| {
-            if evidence.node == Some(*node) {
-                return html! { <td class="is-recorded">{ "–" }</td> };
-            }
-            recorded_index(*index, log, own_log, language)
-        });
         html! {
             <tr>
                 { row_heading(*node, view, session.status(*node), language) }
-                { for cells }
-                { recorded }
+                { for indexes.clone().map(|index| cells.entry(*node, log, index)) }
+                { cells.recorded(*node, log) }
             </tr>
         }
     });
+
     Some(html! {
         <div class="evidence-logs" role="group" tabindex="0" aria-label={tr!(language, "Logs")}>
             <table>
@@ -109,6 +107,47 @@ pub(crate) fn log_table(
             }
         </div>
     })
+}
+
+/// The positions that get a column. They end with the longest log. If the violation names an index,
+/// they end at that index instead, or at the next one if a log reaches it.
+fn shown_indexes(longest: u64, named_index: Option<u64>) -> RangeInclusive<u64> {
+    let last = match named_index {
+        Some(index) if longest > index => index + 1,
+        Some(index) => index,
+        None => longest.max(1),
+    };
+    last.saturating_sub(COLUMNS_MAX) + 1..=last
+}
+
+/// Renders the cells of a node's row, given what the violation names.
+struct Cells<'a> {
+    /// The index that the violation names, but only while the run is at the violation.
+    named_index: Option<u64>,
+    named_node: Option<NodeId>,
+    named_log: Option<&'a CellRow>,
+    /// The number of the violation's step in the trace.
+    violation_number: usize,
+    column: Option<&'a IndexColumn>,
+    language: Language,
+}
+
+impl Cells<'_> {
+    /// The named index is marked in the named node's row, or in every row if no node is named.
+    fn entry(&self, node: NodeId, log: Option<&CellRow>, index: u64) -> Html {
+        let is_named = self.named_index == Some(index);
+        let is_marked = is_named && self.named_node.is_none_or(|named| named == node);
+        entry(log, index, is_named, is_marked.then_some(self.violation_number), self.language)
+    }
+
+    /// The index that the named node has recorded for `node`. Its own row has a dash.
+    fn recorded(&self, node: NodeId, log: Option<&CellRow>) -> Option<Html> {
+        let index = *self.column?.indexes.get(node.index())?;
+        if self.named_node == Some(node) {
+            return Some(html! { <td class="is-recorded">{ "–" }</td> });
+        }
+        Some(recorded_index(index, log, self.named_log, self.language))
+    }
 }
 
 fn row_heading(node: NodeId, view: &NodeView, status: Status, language: Language) -> Html {
