@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 
 use quorate_core::{Argument, Language, Text, text, tr};
-use quorate_player::{Mode, OutcomeKind, Player, Session};
+use quorate_player::{ClusterOutcome, Mode, OutcomeKind, Player, Session};
 use yew::{Html, component, hook, html, use_effect_with, use_memo};
 
 use crate::platform::browser::{self, speech};
@@ -31,6 +31,68 @@ struct AnnouncerState {
 }
 
 impl AnnouncerState {
+    /// Returns the sentence and the outcome that have not been announced, and records them.
+    fn take_news(
+        &self,
+        session: &SessionHandle,
+        is_playing: bool,
+        language: Language,
+    ) -> Option<String> {
+        let sentence = self.take_sentence(session, is_playing, language);
+        let warning = self.take_warning(session);
+        let outcome = self.unannounced_outcome(session, is_playing).or(warning);
+
+        let mut announced = self.outcomes.borrow_mut();
+        if sentence.is_some() {
+            announced.clear();
+        }
+        let Some(outcome) = outcome else { return sentence };
+        announced.push(outcome.kind);
+
+        let outcome = outcome.sentence(language);
+        match sentence {
+            Some(sentence) => Some(speech::sentences(&[&sentence, &outcome], language)),
+            None => Some(outcome),
+        }
+    }
+
+    /// Returns the latest sentence if it has changed since the last call.
+    fn take_sentence(
+        &self,
+        session: &SessionHandle,
+        is_playing: bool,
+        language: Language,
+    ) -> Option<String> {
+        let line = session.read(|session| session.narration(is_playing).pop());
+        // Playback must announce every sentence, but a seek only what is true where it ends.
+        let line = line.filter(|line| is_playing || !line.is_past);
+        let key = line.as_ref().map(|line| (line.event, line.text, line.is_completed));
+        if self.sentence.replace(key) == key {
+            return None;
+        }
+        Some(line?.render(language))
+    }
+
+    /// Returns the current warning if its kind has changed since the last call.
+    fn take_warning(&self, session: &SessionHandle) -> Option<ClusterOutcome> {
+        let warning = session.player(|player| player.warning(session.side()));
+        let kind = warning.as_ref().map(|warning| warning.kind);
+        if self.warning.replace(kind) == kind { None } else { warning }
+    }
+
+    /// During playback, an outcome waits until the narration has nothing more to say.
+    fn unannounced_outcome(
+        &self,
+        session: &SessionHandle,
+        is_playing: bool,
+    ) -> Option<ClusterOutcome> {
+        let side = session.side();
+        let outcome = session.player(|player| player.outcome(side))?;
+        let is_due = !is_playing || session.player(|player| player.has_no_more_news(side));
+        let is_announced = self.outcomes.borrow().contains(&outcome.kind);
+        if is_due && !is_announced { Some(outcome) } else { None }
+    }
+
     /// Puts the unread results that have not been announced before `line`.
     fn with_new_results(&self, line: &str, session: &SessionHandle, language: Language) -> String {
         let results = session.read(Session::unread_results);
@@ -70,44 +132,19 @@ fn use_narration(sim: &SimulatorContext, session: Option<SessionHandle>) {
         if *playing && speed.is_some_and(|speed| speed.is_fast() || !has_rested) {
             return;
         }
+
         let events = session.read(|session| session.world().events());
-        let sentence = session.read(|it| it.narration(*playing).pop());
-        // Playback must announce every sentence, but a seek only what is true where it ends.
-        let sentence = sentence.filter(|line| *playing || !line.is_past);
-        let key = sentence.as_ref().map(|line| (line.event, line.text, line.is_completed));
-        let is_new = announcer_state.sentence.replace(key) != key;
-        let mut announced = announcer_state.outcomes.borrow_mut();
-        let outcome = session
-            .player(|it| {
-                it.outcome(session.side())
-                    .filter(|_| !playing || it.has_no_more_news(session.side()))
-            })
-            .filter(|it| !announced.contains(&it.kind));
-        let warning = session.player(|it| it.warning(session.side()));
-        let kind = warning.as_ref().map(|it| it.kind);
-        let previous = announcer_state.warning.replace(kind);
-        let outcome = outcome.or(warning.filter(|_| previous != kind));
-        let line = match (sentence, outcome) {
-            (Some(line), outcome) if is_new => {
-                announced.clear();
-                let mut line = line.render(language);
-                if let Some(outcome) = outcome {
-                    announced.push(outcome.kind);
-                    line = speech::sentences(&[&line, &outcome.sentence(language)], language);
-                }
-                line
-            }
-            (_, Some(outcome)) => {
-                announced.push(outcome.kind);
-                outcome.sentence(language)
-            }
+        let has_moved = events != announcer_state.events.get();
+        let line = match announcer_state.take_news(session, *playing, language) {
+            Some(news) => news,
             // The end of a step must not drown out its sentence.
-            _ if session.player(Player::was_guided_here) => return,
-            _ if !playing && events != announcer_state.events.get() => {
+            None if session.player(Player::was_guided_here) => return,
+            None if !playing && has_moved => {
                 text!("Paused at {time}", time = Argument::Duration(now.clock)).render(language)
             }
-            _ => return,
+            None => return,
         };
+
         let line = announcer_state.with_new_results(&line, session, language);
         announcer_state.events.set(events);
         announcer_state.announced_at_ms.set(now_ms);
