@@ -4,11 +4,11 @@ use std::cell::RefCell;
 
 use quorate_catalog::diagrams;
 use quorate_core::staging::{CLUSTER_PANEL, Highlight};
-use quorate_core::tr;
+use quorate_core::{Language, tr};
 use quorate_diagram::{Element, LessonPicture, LessonPictureOptions, Outline, Size};
 use quorate_lesson::{
     HIGHLIGHTS_MAX, Lesson, LessonContent, LessonPrompt, LessonStep, LessonText, RunSide,
-    Storyboard, Task, highlight_at, interned, toggle_highlight,
+    Storyboard, Task, TriggeredStep, highlight_at, interned, toggle_highlight,
 };
 use quorate_player::Player;
 use quorate_scenario::Scenario;
@@ -23,6 +23,7 @@ use crate::platform::browser::use_element_size;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::Picture;
 
+/// The maximum number of chosen panels for each run.
 const PANELS_MAX: usize = 3;
 /// The width of a line's button, as in the style sheet.
 const LINE_WIDTH: f64 = 12.0;
@@ -98,70 +99,145 @@ fn draw(
     mut options: LessonPictureOptions<'_>,
 ) -> Option<(Html, Html)> {
     let step = &lesson.steps[*index];
-    let is_prompt = selected.is_some_and(|it| it.is_prompt);
-    // A prompt appears in the picture of the step before it, and an action adds a step of its own.
-    let staged = &lesson.steps[index.saturating_sub(is_prompt.into())];
-    let actions = lesson.steps[..*index].iter();
-    let position =
-        index + actions.filter(|it| matches!(it.task, Task::PerformAction { .. })).count();
-    let triggered = storyboard.steps().get(position)?.step.clone();
-    match position.checked_sub(is_prompt.into()) {
-        Some(position) => storyboard.seek_step(position),
-        None => storyboard.seek(0, 0),
-    }
-    let runs = storyboard.timelines();
+    let is_prompt = selected.is_some_and(|selected| selected.is_prompt);
     let mut copy = step.clone();
     let (text, highlights) = text_of(&mut copy, is_prompt);
     let highlights = &highlights[..];
-    options.size.width /= runs.len() as f64;
-    options.staging = staged.staging;
-    let pictures = runs.iter().zip([RunSide::First, RunSide::Second]).map(|(run, side)| {
-        let has_subjects = highlights.is_empty() && side == triggered.side;
-        let subjects = if has_subjects { &triggered.nodes[..] } else { &[] };
-        let is_second = side == RunSide::Second;
-        let options = LessonPictureOptions { highlights, subjects, is_second, ..options };
-        LessonPicture::new(diagrams(run.world().setup().protocol.meta().id), run, options)
-    });
-    let pictures = Vec::from_iter(pictures);
+    let selection =
+        selected.map(|selected| Selection::new(selected, text, highlights, options.language));
 
-    let range = selected.map(|it| it.range);
-    let current = range.and_then(|range| highlight_at(highlights, range)).map(|it| &highlights[it]);
-    let phrase = current.map(|it| it.ranges[options.language]).or(range);
-    let phrase = phrase.and_then(|(start, end)| text.get(start.into()..end.into()));
-    let can_pick = current.is_some() || highlights.len() < HIGHLIGHTS_MAX;
-    let missing = LessonPicture::missing(&pictures, highlights).join(", ");
-    let status = match phrase {
-        Some(phrase) if can_pick => tr!(sim, "Click each element that “{phrase}” refers to."),
-        Some(_) => tr!(sim, "A text has at most four highlights.").to_owned(),
-        None if missing.is_empty() || pictures.iter().any(|it| it.is_tabbed) => String::new(),
-        None => tr!(sim, "Highlighted, but not in the picture: {missing}"),
-    };
+    // A prompt appears in the picture of the step before it. The runs share the width.
+    let triggered = seek_to_step(storyboard, &lesson.steps[..*index], is_prompt)?;
+    let staged_index = if is_prompt { index.saturating_sub(1) } else { *index };
+    let runs = storyboard.timelines();
+    options.staging = lesson.steps[staged_index].staging;
+    options.size.width /= runs.len() as f64;
+    let pictures = draw_runs(runs, &triggered, highlights, &options);
+
     let header = html! {
         <>
             if !is_prompt {
                 { panel_buttons(sim, step, runs, &pictures, &options, onchange) }
             }
-            <p role="status">{ status }</p>
+            <p role="status">{ status(sim, selection, &pictures, highlights) }</p>
         </>
     };
-    let pick = range.filter(|_| can_pick).map(|range| {
-        edit(step, onchange, move |step, id: String| {
-            toggle_highlight(text_of(step, is_prompt).1, range, &id);
-        })
-    });
     let pictures = pictures.into_iter().map(|picture| {
         html! {
             <div>
                 <div role="img" aria-label={picture.description.join("; ")}>
                     <Picture shape={picture.shape} />
                 </div>
-                if let Some(pick) = &pick {
-                    { targets(picture.elements, options.size, current, pick) }
+                if let Some(selection) = selection.filter(|selection| selection.can_pick) {
+                    { targets(picture.elements, options.size, selection.highlight,
+                        &selection.toggle_element(step, onchange)) }
                 }
             </div>
         }
     });
     Some((header, pictures.collect()))
+}
+
+/// Seeks to the step that follows `earlier`, or to its prompt, which appears at the previous pause.
+/// Returns `None` if the run never reaches the step.
+fn seek_to_step(
+    storyboard: &mut Storyboard,
+    earlier: &[LessonStep],
+    is_prompt: bool,
+) -> Option<TriggeredStep> {
+    // In the storyboard, each action adds a step of its own.
+    let actions = earlier.iter().filter(|step| matches!(step.task, Task::PerformAction { .. }));
+    let position = earlier.len() + actions.count();
+    let triggered = storyboard.steps().get(position)?.step.clone();
+    match (is_prompt, position) {
+        (false, _) => storyboard.seek_step(position),
+        (true, 0) => storyboard.seek(0, 0),
+        (true, _) => storyboard.seek_step(position - 1),
+    }
+    Some(triggered)
+}
+
+/// Draws each run. Without highlights, the nodes that triggered the step are marked instead.
+fn draw_runs(
+    runs: &[Timeline],
+    triggered: &TriggeredStep,
+    highlights: &[Highlight],
+    options: &LessonPictureOptions<'_>,
+) -> Vec<LessonPicture> {
+    let pictures = runs.iter().zip([RunSide::First, RunSide::Second]).map(|(run, side)| {
+        let has_subjects = highlights.is_empty() && side == triggered.side;
+        let subjects = if has_subjects { &triggered.nodes[..] } else { &[] };
+        let is_second = side == RunSide::Second;
+        let options = LessonPictureOptions { highlights, subjects, is_second, ..*options };
+        LessonPicture::new(diagrams(run.world().setup().protocol.meta().id), run, options)
+    });
+    pictures.collect()
+}
+
+/// The teacher's selection in a text, matched with the highlights of that text.
+#[derive(Clone, Copy)]
+struct Selection<'a> {
+    selected: SelectedPhrase,
+    /// The existing highlight that the selection overlaps.
+    highlight: Option<&'a Highlight>,
+    /// The words of that highlight, or else the selected words.
+    phrase: Option<&'a str>,
+    /// False if the phrase needs a new highlight, but the text has no room for one.
+    can_pick: bool,
+}
+
+impl<'a> Selection<'a> {
+    fn new(
+        selected: SelectedPhrase,
+        text: &'a LessonText,
+        highlights: &'a [Highlight],
+        language: Language,
+    ) -> Self {
+        let highlight = highlight_at(highlights, selected.range).map(|index| &highlights[index]);
+        let (start, end) = highlight.map_or(selected.range, |highlight| highlight.ranges[language]);
+        Self {
+            selected,
+            highlight,
+            phrase: text.get(start.into()..end.into()),
+            can_pick: highlight.is_some() || highlights.len() < HIGHLIGHTS_MAX,
+        }
+    }
+
+    /// Returns a callback that links the phrase to an element, or removes that link.
+    fn toggle_element(
+        self,
+        step: &LessonStep,
+        onchange: &Callback<LessonStep>,
+    ) -> Callback<String> {
+        let SelectedPhrase { is_prompt, range } = self.selected;
+        edit(step, onchange, move |step, id: String| {
+            let (_, highlights) = text_of(step, is_prompt);
+            toggle_highlight(highlights, range, &id);
+        })
+    }
+}
+
+/// Says what to do with the selected phrase. Without one, lists the highlights that match nothing.
+fn status(
+    sim: &SimulatorContext,
+    selection: Option<Selection<'_>>,
+    pictures: &[LessonPicture],
+    highlights: &[Highlight],
+) -> String {
+    if let Some(Selection { phrase: Some(phrase), can_pick, .. }) = selection {
+        return if can_pick {
+            tr!(sim, "Click each element that “{phrase}” refers to.")
+        } else {
+            tr!(sim, "A text has at most four highlights.").to_owned()
+        };
+    }
+
+    // In a picture with tabs, a missing element may only be on another tab.
+    let missing = LessonPicture::missing(pictures, highlights).join(", ");
+    if missing.is_empty() || pictures.iter().any(|picture| picture.is_tabbed) {
+        return String::new();
+    }
+    tr!(sim, "Highlighted, but not in the picture: {missing}")
 }
 
 /// Renders a toggle for each panel that exists at the step. The first chosen panel is the main one.
@@ -173,34 +249,23 @@ fn panel_buttons(
     options: &LessonPictureOptions<'_>,
     onchange: &Callback<LessonStep>,
 ) -> Html {
-    let mut panels = vec![(CLUSTER_PANEL.to_owned(), tr!(sim, "Cluster").to_owned())];
-    for run in runs {
-        let describe = diagrams(run.world().setup().protocol.meta().id);
-        for panel in LessonPicture::panel_titles(describe, run, options) {
-            // A script separates IDs with these characters.
-            if !panel.0.contains([' ', ',']) && panels.iter().all(|(id, _)| *id != panel.0) {
-                panels.push(panel);
-            }
-        }
-    }
-    let is_default = |id: &&str| pictures.iter().flat_map(|it| &it.tabs).any(|tab| tab.id == *id);
-    let chosen: Vec<&str> = match step.staging.panels {
-        [] => panels.iter().map(|(id, _)| id.as_str()).filter(is_default).collect(),
-        chosen => chosen.to_vec(),
-    };
-    // A panel that exists only later keeps its place, and needs a button to give it up.
-    let later = chosen.iter().filter(|it| panels.iter().all(|(id, _)| id != **it));
-    let later = later.map(|id| (*id, *id));
-    let all = panels.iter().map(|(id, title)| (id.as_str(), title.as_str())).chain(later);
-    let buttons = all.map(|(id, title)| {
+    let panels = existing_panels(sim, runs, options);
+    let chosen = chosen_panels(step, &panels, pictures);
+
+    let toggle = |id: &str, title: &str| {
         let is_chosen = chosen.contains(&id);
         let mut next = chosen.clone();
-        next.retain(|it| *it != id);
-        next.extend((!is_chosen).then_some(id));
-        let disabled = next.is_empty() || !is_chosen && next.len() > PANELS_MAX * runs.len();
+        if is_chosen {
+            next.retain(|other| *other != id);
+        } else {
+            next.push(id);
+        }
+        // The last panel cannot be removed, and none can be added beyond the limit.
+        let disabled =
+            if is_chosen { next.is_empty() } else { next.len() > PANELS_MAX * runs.len() };
         let next = interned(&next);
         let onclick = edit(step, onchange, move |step, _: MouseEvent| step.staging.panels = next);
-        let is_ambiguous = panels.iter().any(|(other, same)| other != id && same == title);
+        let is_ambiguous = panels.iter().any(|other| other.id != id && other.title == title);
         html! {
             <button type="button" class="button is-small" aria-pressed={is_chosen.to_string()}
                 {disabled} title={id.to_owned()} {onclick}>
@@ -208,9 +273,56 @@ fn panel_buttons(
                 { (is_ambiguous && !title.is_empty()).then(|| format!(" ({id})")) }
             </button>
         }
-    });
+    };
+
+    let mut buttons = Vec::from_iter(panels.iter().map(|panel| toggle(&panel.id, &panel.title)));
+    // A panel that exists only later keeps its place, and needs a button to give it up.
+    for &id in &chosen {
+        if panels.iter().all(|panel| panel.id != id) {
+            buttons.push(toggle(id, id));
+        }
+    }
     let label = tr!(sim, "Panels");
     html! { <div class="buttons" role="group" aria-label={label}>{ for buttons }</div> }
+}
+
+struct Panel {
+    id: String,
+    title: String,
+}
+
+/// The cluster, followed by the panels that any run has at this moment.
+fn existing_panels(
+    sim: &SimulatorContext,
+    runs: &[Timeline],
+    options: &LessonPictureOptions<'_>,
+) -> Vec<Panel> {
+    let cluster = Panel { id: CLUSTER_PANEL.to_owned(), title: tr!(sim, "Cluster").to_owned() };
+    let mut panels = vec![cluster];
+    for run in runs {
+        let describe = diagrams(run.world().setup().protocol.meta().id);
+        for (id, title) in LessonPicture::panel_titles(describe, run, options) {
+            // A script separates IDs with these characters.
+            if !id.contains([' ', ',']) && panels.iter().all(|panel| panel.id != id) {
+                panels.push(Panel { id, title });
+            }
+        }
+    }
+    panels
+}
+
+/// The IDs of the panels that the step names, or else of those that its pictures show by default.
+fn chosen_panels<'a>(
+    step: &LessonStep,
+    panels: &'a [Panel],
+    pictures: &[LessonPicture],
+) -> Vec<&'a str> {
+    if !step.staging.panels.is_empty() {
+        return step.staging.panels.to_vec();
+    }
+    let tabs = || pictures.iter().flat_map(|picture| &picture.tabs);
+    let ids = panels.iter().map(|panel| panel.id.as_str());
+    ids.filter(|id| tabs().any(|tab| tab.id == *id)).collect()
 }
 
 /// Covers each element with a button. Small elements lie above the large ones that contain them.
