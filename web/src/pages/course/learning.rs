@@ -20,6 +20,8 @@ pub(super) struct LearningProps {
     pub(super) class: Option<WeekSelection>,
 }
 
+/// Lists the weeks, below a button that leads to the reader's next activity. The whole course
+/// starts with the introduction, which a class link omits.
 #[component]
 pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
     let app = use_app();
@@ -30,16 +32,21 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
         ActivityKind::Lesson => lessons.contains(name),
         ActivityKind::Exercise => solved.contains(name),
         ActivityKind::LabStep => {
-            drafts::step_work(name).is_some_and(|it| it.passing_source.is_some())
+            drafts::step_work(name).is_some_and(|work| work.passing_source.is_some())
         }
     };
-    use_prefetch(COURSE.next_lesson(&completed).filter(|_| class.is_none()));
-    let first = Place::first(class);
-    let resumed = first.and_then(|it| it.resume(is_done));
-    let is_in_weeks = class.is_some() || COURSE.next_lesson(&completed).is_none();
-    let open_week = use_state_eq(|| resumed.filter(|_| is_in_weeks).map(|it| it.week.number));
+
+    // The week in which the reader resumes is open, unless the introduction comes first.
+    let introduction_lesson = if class.is_none() { COURSE.next_lesson(&completed) } else { None };
+    use_prefetch(introduction_lesson);
+    let resumed = Place::first(class).and_then(|first| first.resume(is_done));
+    let open_week = use_state_eq(|| match introduction_lesson {
+        Some(_) => None,
+        None => resumed.map(|place| place.week.number),
+    });
+
     let weeks = WEEKS.iter().chain([&COURSE.closing]);
-    let rows = weeks.filter(|week| class.is_none_or(|it| it.contains(week))).map(|week| {
+    let rows = weeks.filter(|week| class.is_none_or(|class| class.contains(week))).map(|week| {
         let progress = Progress { completed: &completed, is_done: &is_done };
         WeekRow {
             start: Place::start(week, class),
@@ -49,12 +56,8 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
         }
         .render(language)
     });
-    let start = resumed.map(|place| {
-        let title = place.activity().chapter().map(|it| it.title.as_str(language).to_owned());
-        let title = title.or_else(|| activity_title(place, language)).unwrap_or_default();
-        let is_new = class.is_some() && first.is_some_and(|it| it.activity() == place.activity());
-        start_button(place.fragment(), (!is_new).then_some(&title), language)
-    });
+
+    let start = resumed.map(|place| resume_button(place, class, language));
     let (header, title) = match class {
         Some(class) => (class_header(start, language), week_count(class)),
         None => (
@@ -82,6 +85,20 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
 
 fn week_count(class: WeekSelection) -> Text {
     text!("{count} week" | "{count} weeks", count = class.count())
+}
+
+/// Leads to `place`. Only a class that is at its first activity has not started, because in the
+/// whole course the introduction precedes the weeks.
+fn resume_button(place: Place, class: Option<WeekSelection>, language: Language) -> Html {
+    let is_first = Place::first(class).is_some_and(|first| first.activity() == place.activity());
+    if class.is_some() && is_first {
+        return start_button(place.fragment(), None, language);
+    }
+    let title = match place.activity().chapter() {
+        Some(chapter) => chapter.title.as_str(language).to_owned(),
+        None => activity_title(place, language).unwrap_or_default(),
+    };
+    start_button(place.fragment(), Some(&title), language)
 }
 
 /// `resumed_title` is `None` for a reader who has not started.
@@ -118,23 +135,29 @@ fn class_header(start: Option<Html>, language: Language) -> Html {
 /// `start_weeks` is the button for a reader who has finished the introduction.
 fn introduction(completed: &[&str], start_weeks: Option<Html>, language: Language) -> Html {
     let (introduction, next) = (&COURSE.introduction, COURSE.next_lesson(completed));
-    let current = next.and_then(|it| COURSE.chapter_of(it.id));
-    let is_started = COURSE.examples().any(|it| completed.contains(&it.file.name));
-    let start = next.zip(current).map(|(lesson, chapter)| {
-        let title = is_started.then(|| chapter.title.as_str(language));
+    let current = next.and_then(|lesson| COURSE.chapter_of(lesson.id));
+
+    // The button leads to the next lesson, then to the weeks, and finally to the gallery.
+    let start = if let (Some(lesson), Some(chapter)) = (next, current) {
+        let is_started = COURSE.examples().any(|example| completed.contains(&example.file.name));
+        let title = if is_started { Some(chapter.title.as_str(language)) } else { None };
         start_button(route_to_example(lesson).fragment(), title, language)
-    });
-    let start = start.or(start_weeks).unwrap_or_else(|| {
+    } else if let Some(button) = start_weeks {
+        button
+    } else {
         let href = Route::GALLERY.fragment();
         let label = tr!(language, "Explore the protocols");
         html! { <a class="button is-primary is-huge" {href}>{ label }</a> }
-    });
-    let count = introduction.chapters.iter().filter(|it| it.is_complete(completed)).count();
-    let progress = text!("{count} of {total} chapters", total = introduction.chapters.len());
+    };
+
     let title = text!("Start here: {title}", title = introduction.title);
+    let chapters = &introduction.chapters;
+    let count = chapters.iter().filter(|chapter| chapter.is_complete(completed)).count();
+    let progress = text!("{count} of {total} chapters", total = chapters.len());
+
     let entries = Entry::introduction(completed, language).into_iter().zip(1..);
     let entries = entries.map(|(entry, number)| {
-        let is_current = current.is_some_and(|it| entry.chapter_id == Some(it.id));
+        let is_current = current.is_some_and(|chapter| entry.chapter_id == Some(chapter.id));
         entry.render(number, is_current.then(Html::default), language)
     });
     html! {
