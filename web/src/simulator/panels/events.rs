@@ -1,6 +1,7 @@
 //! The event log. The list is virtualized: only the visible entries are rendered.
 
 use std::cell::Cell;
+use std::ops::Range;
 
 use quorate_core::{Argument, Mark, NodeId, Tick, phrase, tr};
 use quorate_diagram::class;
@@ -8,8 +9,8 @@ use quorate_player::Session;
 use quorate_simulator::{Event, EventKind};
 use web_sys::HtmlElement;
 use yew::{
-    Callback, Html, NodeRef, Properties, TargetCast, classes, component, hook, html,
-    use_effect_with, use_memo, use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, classes, component, hook,
+    html, use_effect_with, use_memo, use_node_ref, use_state_eq,
 };
 
 use super::inspector::seek_on_click;
@@ -46,32 +47,61 @@ pub(crate) fn EventsPanel() -> Html {
     let auto_scroll = use_state_eq(|| true);
     let top = use_state_eq(|| 0_i32);
     let scroll_container = use_node_ref();
+
     let event_numbers = sim.session.read(|session| event_numbers(session, *shows_all));
     let now = sim.session.read(|session| session.world().events());
     let current = event_numbers.partition_point(|number| *number <= now);
-    let follow = use_auto_scroll(&scroll_container, current, *auto_scroll);
+    let auto_offset = use_auto_scroll(&scroll_container, current, *auto_scroll);
     let onscroll = {
-        let (top, auto_scroll, follow) = (top.setter(), auto_scroll.setter(), follow);
+        let (top, auto_scroll) = (top.setter(), auto_scroll.setter());
         Callback::from(move |event: yew::Event| {
             let Some(scroll_container) = event.target_dyn_into::<HtmlElement>() else { return };
+            // Whole rows only, so that scrolling within a row does not render again.
             top.set(scroll_container.scroll_top() / ROW_HEIGHT * ROW_HEIGHT);
             // The user scrolled manually, so stop auto-scrolling.
-            if (scroll_container.scroll_top() - follow.get()).abs() > ROW_HEIGHT {
+            if (scroll_container.scroll_top() - auto_offset.get()).abs() > ROW_HEIGHT {
                 auto_scroll.set(false);
             }
         })
     };
-    let first = usize::try_from(*top / ROW_HEIGHT).unwrap_or(0).saturating_sub(OVERSCAN);
-    let first = first.min(event_numbers.len());
-    let visible = event_numbers.get(first..).unwrap_or_default();
-    let visible = visible.get(..RENDERED_MAX.min(visible.len())).unwrap_or_default();
-    let entries = sim.session.read(|session| entries(session, sim, visible));
-    let (before, after) = (first, event_numbers.len() - first - visible.len());
-    let filter = |on: bool, caption| {
-        let pressed = *shows_all == on;
+
+    let rendered = rendered_rows(*top, event_numbers.len());
+    let (before, after) = (rendered.start, event_numbers.len() - rendered.end);
+    let entries = sim.session.read(|session| entries(session, sim, &event_numbers[rendered]));
+    html! {
+        <div class="panel-body events flex-column">
+            { filter_bar(sim, &shows_all, &auto_scroll) }
+            if event_numbers.is_empty() {
+                <p class="empty">{ tr!(sim, "No events yet.") }</p>
+            }
+            <div class="scroller" ref={scroll_container} {onscroll} tabindex="0" role="region"
+                aria-label={tr!(sim, "Event log")}>
+                <Spacer entries={before} />
+                <ol>{ for entries.iter().map(|entry| row(sim, entry)) }</ol>
+                <Spacer entries={after} />
+            </div>
+        </div>
+    }
+}
+
+/// The rows to render, out of `count`, when the list is scrolled down by `top` pixels.
+fn rendered_rows(top: i32, count: usize) -> Range<usize> {
+    let first_visible = usize::try_from(top / ROW_HEIGHT).unwrap_or(0);
+    let start = first_visible.saturating_sub(OVERSCAN).min(count);
+    start..count.min(start + RENDERED_MAX)
+}
+
+/// The buttons that choose which events are listed. Each of them also resumes auto-scrolling.
+fn filter_bar(
+    sim: &SimulatorContext,
+    shows_all: &UseStateHandle<bool>,
+    auto_scroll: &UseStateHandle<bool>,
+) -> Html {
+    let filter = |is_all: bool, caption| {
+        let pressed = **shows_all == is_all;
         let (shows_all, auto_scroll) = (shows_all.setter(), auto_scroll.setter());
         let onclick = Callback::from(move |_| {
-            shows_all.set(on);
+            shows_all.set(is_all);
             auto_scroll.set(true);
         });
         html! {
@@ -85,25 +115,14 @@ pub(crate) fn EventsPanel() -> Html {
         Callback::from(move |_| auto_scroll.set(true))
     };
     html! {
-        <div class="panel-body events flex-column">
-            <div class="buttons tight" role="group" aria-label={tr!(sim, "Show")}>
-                { filter(false, phrase!("Important")) }
-                { filter(true, phrase!("All")) }
-                if !*auto_scroll {
-                    <button type="button" class="button" onclick={follow}>
-                        { icon(Icon::Follow) }{ tr!(sim, "Follow playback") }
-                    </button>
-                }
-            </div>
-            if event_numbers.is_empty() {
-                <p class="empty">{ tr!(sim, "No events yet.") }</p>
+        <div class="buttons tight" role="group" aria-label={tr!(sim, "Show")}>
+            { filter(false, phrase!("Important")) }
+            { filter(true, phrase!("All")) }
+            if !**auto_scroll {
+                <button type="button" class="button" onclick={follow}>
+                    { icon(Icon::Follow) }{ tr!(sim, "Follow playback") }
+                </button>
             }
-            <div class="scroller" ref={scroll_container} {onscroll} tabindex="0" role="region"
-                aria-label={tr!(sim, "Event log")}>
-                <Spacer entries={before} />
-                <ol>{ for entries.iter().map(|entry| row(sim, entry)) }</ol>
-                <Spacer entries={after} />
-            </div>
         </div>
     }
 }
