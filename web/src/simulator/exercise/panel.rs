@@ -6,7 +6,7 @@ use quorate_core::{phrase, tr};
 use quorate_lesson::Assignment;
 use quorate_player::Command;
 use quorate_scenario::link;
-use yew::{Html, classes, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, classes, component, html, use_effect_with, use_state_eq};
 
 use super::goal::GoalProgress;
 use super::question::graded_question;
@@ -26,36 +26,28 @@ pub(crate) fn ExercisePanel() -> Html {
     let assignment = use_assignment(&sim);
     let is_collapsed = use_state_eq(|| false);
     let set_collapsed = is_collapsed.setter().to_callback();
-    use_effect_with(assignment.as_ref().map(|it| it.title().to_owned()), {
+    // Each new exercise starts with its task in view.
+    use_effect_with(assignment.as_ref().map(|assignment| assignment.title().to_owned()), {
         let set_collapsed = set_collapsed.clone();
         move |_| set_collapsed.emit(false)
     });
     let Some(assignment) = assignment else { return Html::default() };
-    let is_collapsed = *is_collapsed;
-    let lesson = &assignment.lesson;
-    let step = lesson.goal().map(|(step, _)| step).or(lesson.steps.first());
-    let text = step.map(|step| &*step.text).filter(|text| *text != assignment.title());
-    let task = sentences(&[assignment.title(), text.unwrap_or("")], sim.language());
+
+    let text = task_text(&assignment);
+    let announcement = sentences(&[assignment.title(), text.unwrap_or("")], sim.language());
     let week = assignment.id.as_deref().and_then(|id| week_link(&builtin_key(id), sim.language()));
-    let questions =
-        (0..lesson.questions().count()).map(|index| graded_question(&sim, &assignment, index));
+    let question_count = assignment.lesson.questions().count();
+    let questions = (0..question_count).map(|index| graded_question(&sim, &assignment, index));
     html! {
         <section class={classes!("task", is_collapsed.then_some("is-folded"))}
             aria-label={tr!(sim, "Exercise")}>
             if !sim.app.presentation.is_embedded() {
                 <Portal target_id={HEADER_TITLE}>{ week }</Portal>
-                <Announce text={task} />
+                <Announce text={announcement} />
             }
             <div class="task-head split-row">
                 <h2>{ assignment.title() }</h2>
-                <button type="button" class="button is-quiet task-fold"
-                    aria-expanded={(!is_collapsed).to_string()}
-                    onclick={set_collapsed.reform(move |_| !is_collapsed)}>
-                    { sim.tr(
-                        if is_collapsed { phrase!("Show task") } else { phrase!("Hide task") }
-                    ) }
-                    { icon(if is_collapsed { Icon::ChevronDown } else { Icon::ChevronUp }) }
-                </button>
+                { collapse_button(&sim, *is_collapsed, &set_collapsed) }
             </div>
             <p>{ text }</p>
             if assignment.exercise.is_some() {
@@ -70,6 +62,36 @@ pub(crate) fn ExercisePanel() -> Html {
                 { footer(&sim, &assignment) }
             }
         </section>
+    }
+}
+
+/// The text of the goal's step, or else of the first step, unless it only repeats the title.
+fn task_text(assignment: &Assignment) -> Option<&str> {
+    let step = match assignment.lesson.goal() {
+        Some((step, _)) => step,
+        None => assignment.lesson.steps.first()?,
+    };
+    let text = &*step.text;
+    if text == assignment.title() { None } else { Some(text) }
+}
+
+fn collapse_button(
+    sim: &SimulatorContext,
+    is_collapsed: bool,
+    set_collapsed: &Callback<bool>,
+) -> Html {
+    let (label, chevron) = if is_collapsed {
+        (phrase!("Show task"), Icon::ChevronDown)
+    } else {
+        (phrase!("Hide task"), Icon::ChevronUp)
+    };
+    html! {
+        <button type="button" class="button is-quiet task-fold"
+            aria-expanded={(!is_collapsed).to_string()}
+            onclick={set_collapsed.reform(move |_| !is_collapsed)}>
+            { sim.tr(label) }
+            { icon(chevron) }
+        </button>
     }
 }
 
