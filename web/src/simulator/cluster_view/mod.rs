@@ -23,7 +23,8 @@ use quorate_core::{phrase, tr};
 use quorate_diagram::{EntryText, Highlights};
 use quorate_player::{Mode, Player};
 use yew::{
-    Callback, Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, Properties, component, hook, html, use_effect_with, use_node_ref,
+    use_state_eq,
 };
 
 use crate::platform::browser::{self, use_drag, use_element_size};
@@ -73,29 +74,14 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let focus = use_state_eq(Selection::default);
     let drag = use_drag(&host);
 
+    let is_operable = sim.has_operable_views();
     let mut view = view_options(&sim.app, &sim.session, size.unwrap_or_default());
     view.picture_scale = props.scale;
-    (view.highlights.selection, view.highlights.focus) = (sim.selection(), *focus);
-    let is_operable = sim.has_operable_views();
+    view.highlights.selection = sim.selection();
+    view.highlights.focus = *focus;
     view.highlights.is_operable = is_operable;
-    let deps = (view, sim.now, sim.session.clone(), sim.renderer.clone());
-    use_effect_with(deps, |(view, _, session, renderer)| renderer.show(view, session));
-
-    // When the views are swapped, the new cluster view may mount before the old one is removed.
-    // Yew would then try to detach the shared SVG from a parent that no longer has it.
-    use_effect_with((host.clone(), sim.renderer.clone()), |(host, renderer)| {
-        if let Some(host) = host.get() {
-            host.set_text_content(None);
-            renderer.with_svg(|svg| host.append_child(svg.element()).ok());
-        }
-    });
-    // When this view replaces a diagram for a partition, it also replaces the focused toolbar.
-    let is_summoned = sim.app.run.tool == Tool::Cut && has_own_view(&sim.app, &sim.session);
-    use_effect_with(is_summoned, |is_summoned| {
-        if *is_summoned {
-            browser::focus(&view_element_id(Side::First));
-        }
-    });
+    use_renderer(&sim, &host, view);
+    use_partition_focus(&sim);
     use_shortcuts(&sim, &host);
 
     let is_main = !is_swapped(&sim.app, &sim.session) && sim.mode() != Mode::Lesson;
@@ -123,21 +109,56 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                 <Deferred part={DeferredComponent::CustomCodeLabel} />
             }
             if sim.session.side() == Side::First {
-                <p id="stage-help" hidden=true>
-                    { tr!(
-                        sim,
-                        "Use the arrow keys to select a node or message, Enter to open its action \
-                         menu, and Space to play or pause.",
-                    ) }
-                    if sim.app.run.tool == Tool::Cut && sim.app.has_shortcuts() {
-                        { " " }{ tr!(sim, "Press M on each node of one side, and then Enter.") }
-                    }
-                </p>
+                { keyboard_help(&sim) }
             }
             if is_main && sim.app.run.menu.is_some() && sim.is_active() {
                 <Deferred part={DeferredComponent::ActionMenu} />
             }
         </>
+    }
+}
+
+/// Draws the run into the renderer's SVG element, and keeps that element in `host`.
+#[hook]
+fn use_renderer(sim: &SimulatorContext, host: &NodeRef, view: ViewOptions) {
+    let deps = (view, sim.now, sim.session.clone(), sim.renderer.clone());
+    use_effect_with(deps, |(view, _, session, renderer)| renderer.show(view, session));
+
+    // When the views are swapped, the new cluster view may mount before the old one is removed.
+    // Yew would then try to detach the shared SVG from a parent that no longer has it.
+    use_effect_with((host.clone(), sim.renderer.clone()), |(host, renderer)| {
+        if let Some(host) = host.get() {
+            host.set_text_content(None);
+            renderer.with_svg(|svg| host.append_child(svg.element()).ok());
+        }
+    });
+}
+
+/// Takes the focus when the view replaces a diagram for a partition, because it then also replaces
+/// the focused toolbar.
+#[hook]
+fn use_partition_focus(sim: &SimulatorContext) {
+    let replaces_diagram = sim.app.run.tool == Tool::Cut && has_own_view(&sim.app, &sim.session);
+    use_effect_with(replaces_diagram, |replaces_diagram| {
+        if *replaces_diagram {
+            browser::focus(&view_element_id(Side::First));
+        }
+    });
+}
+
+/// The description of the keys, for screen readers. Both views of a comparison refer to it.
+fn keyboard_help(sim: &SimulatorContext) -> Html {
+    html! {
+        <p id="stage-help" hidden=true>
+            { tr!(
+                sim,
+                "Use the arrow keys to select a node or message, Enter to open its action menu, \
+                 and Space to play or pause.",
+            ) }
+            if sim.app.run.tool == Tool::Cut && sim.app.has_shortcuts() {
+                { " " }{ tr!(sim, "Press M on each node of one side, and then Enter.") }
+            }
+        </p>
     }
 }
 
