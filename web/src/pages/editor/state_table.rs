@@ -36,32 +36,34 @@ pub(super) fn node_buttons(sim: &SimulatorContext, displayed_node: NodeId) -> Ht
     }
 }
 
+/// A column of the table: two consecutive states of a node.
+struct Change<'a> {
+    before: &'a NodeState,
+    after: &'a NodeState,
+}
+
+impl Change<'_> {
+    fn affects(&self, field: &StateField) -> bool {
+        self.before.value(field) != self.after.value(field)
+    }
+}
+
+/// Shows one node's state, with a row for each field and a column for each recent change.
 #[component]
 pub(super) fn StateTable() -> Html {
     let (sim, workspace) = (use_simulator(), use_workspace());
     let log = use_state_log(&sim);
-    // After a violation, default to the node that restarted last, because the usual cause is that
-    // it lost state in the crash.
-    let suspect = restarted_node(&log).filter(|_| sim.player(Player::first_violation).is_some());
-    let node = selected_node(&sim).or(suspect).unwrap_or_else(|| displayed_node_id(&sim));
-    let states = log.get(node.index()).map_or(&[][..], Vec::as_slice);
-    // Each column compares a state with its predecessor. The newest state comes first, so it is
-    // always visible.
-    let columns: Vec<&[Rc<NodeState>]> = states.windows(2).rev().take(COLUMNS_MAX).collect();
-    let mut fields: Vec<&StateField> = columns.iter().flat_map(|pair| &pair[1].fields).collect();
-    fields.sort_by_key(|field| (!field.durable, &field.name));
-    fields.dedup_by_key(|field| (field.durable, &field.name));
-    // The most recently changed fields come first, so that they are visible without scrolling.
-    fields.sort_by_cached_key(|field| {
-        columns.iter().take_while(|pair| pair[0].value(field) == pair[1].value(field)).count()
-    });
+    let node = shown_node(&sim, &log);
+    let changes = latest_changes(log.get(node.index()).map_or(&[][..], Vec::as_slice));
+    let fields = fields_by_recency(&changes);
+
     let rows = fields.iter().map(|field| {
         html! {
             <tr>
                 <th scope="row">
                     <code>{ if field.durable { "disk." } else { "" } }{ &field.name }</code>
                 </th>
-                { for columns.iter().map(|pair| cell(&sim, &workspace, field, &pair[0], &pair[1])) }
+                { for changes.iter().map(|change| cell(&sim, &workspace, field, change)) }
             </tr>
         }
     });
@@ -78,7 +80,7 @@ pub(super) fn StateTable() -> Html {
                     <table>
                         <thead><tr>
                             <th scope="col">{ tr!(sim, "Newest first") }</th>
-                            { for columns.iter().filter_map(|pair| heading(&sim, &pair[1])) }
+                            { for changes.iter().filter_map(|change| heading(&sim, change.after)) }
                         </tr></thead>
                         <tbody>{ for rows }</tbody>
                     </table>
@@ -89,6 +91,36 @@ pub(super) fn StateTable() -> Html {
             </div>
         </div>
     }
+}
+
+/// The selected node. After a violation, the default is the node that restarted last, because the
+/// usual cause is that it lost state in the crash.
+fn shown_node(sim: &SimulatorContext, log: &[Vec<Rc<NodeState>>]) -> NodeId {
+    if let Some(node) = selected_node(sim) {
+        return node;
+    }
+    match restarted_node(log) {
+        Some(node) if sim.player(Player::first_violation).is_some() => node,
+        _ => displayed_node_id(sim),
+    }
+}
+
+/// The newest change comes first, so that it is always visible.
+fn latest_changes(states: &[Rc<NodeState>]) -> Vec<Change<'_>> {
+    let pairs = states.windows(2).rev().take(COLUMNS_MAX);
+    pairs.map(|pair| Change { before: &pair[0], after: &pair[1] }).collect()
+}
+
+/// Lists each field once. The most recently changed fields come first, so that they are visible
+/// without scrolling. Among equals, durable fields come first, and then the name decides.
+fn fields_by_recency<'a>(changes: &[Change<'a>]) -> Vec<&'a StateField> {
+    let mut fields = Vec::from_iter(changes.iter().flat_map(|change| &change.after.fields));
+    fields.sort_by_key(|field| (!field.durable, &field.name));
+    fields.dedup_by_key(|field| (field.durable, &field.name));
+    fields.sort_by_cached_key(|field| {
+        changes.iter().take_while(|change| !change.affects(field)).count()
+    });
+    fields
 }
 
 /// The most recently restarted node.
@@ -122,10 +154,10 @@ fn cell(
     sim: &SimulatorContext,
     workspace: &Workspace,
     field: &StateField,
-    before: &NodeState,
-    after: &NodeState,
+    change: &Change<'_>,
 ) -> Html {
-    let is_changed = before.value(field) != after.value(field);
+    let after = change.after;
+    let is_changed = change.affects(field);
     let value = match after.value(field) {
         Some(value) => highlight::value(value),
         None if after.status == Status::Crashed => html! { tr!(sim, "lost") },
