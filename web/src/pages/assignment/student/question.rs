@@ -29,6 +29,8 @@ pub(super) struct QuestionFormProps {
     pub(super) open: Callback<Route>,
 }
 
+/// Shows a question beside the final state of its run. Feedback appears on request, and only while
+/// the response is the one that was checked.
 #[component]
 pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let language = use_app().language();
@@ -37,9 +39,11 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let diagram = use_memo((run.clone(), *shows_terms, language), |(run, ..)| {
         run.as_ref().map(|run| final_state_diagram(run, *shows_terms, language))
     });
+
     // The response for which the student last requested feedback.
     let checked = use_state_eq(|| None::<Response>);
     let revealed_key = key.as_ref().filter(|_| checked.as_ref() == Some(&props.response));
+
     // Track the latest response, because two events can arrive before the next render.
     let latest_response = use_mut_ref(Response::default);
     latest_response.borrow_mut().clone_from(&props.response);
@@ -54,10 +58,9 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
         let (latest_response, kind) = (latest_response.clone(), question.kind);
         onchange.reform(move |choice| toggle_choice(&latest_response.borrow(), kind, choice))
     };
-    let is_text = question.kind == QuestionKind::Text;
-    let check = if is_text { phrase!("Show model answer") } else { phrase!("Check answer") };
-    let can_check = key.as_ref().is_some_and(|key| !is_text || !key.explanation.is_empty());
-    let (open, can_open) = (props.open.clone(), props.question.can_open_run());
+    let check = move || checked.set(Some(latest_response.borrow().clone()));
+
+    let open = props.open.clone();
     html! {
         <div class="question wrap-row">
             <fieldset>
@@ -67,11 +70,8 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
                 } else {
                     { text_answer(props, &onchange, language) }
                 }
-                if can_check {
-                    <div class="buttons">
-                        { button("", check.as_str(language),
-                            move || checked.set(Some(latest_response.borrow().clone()))) }
-                    </div>
+                if let Some(label) = check_label(&props.question, language) {
+                    <div class="buttons">{ button("", label, check) }</div>
                     <div role="status">
                         { revealed_key.map(|key| feedback(props, key, language)) }
                     </div>
@@ -80,13 +80,24 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
             if let Some(run) = run {
                 <figure>
                     { (*diagram).clone() }
-                    if can_open {
+                    if props.question.can_open_run() {
                         { button("", tr!(language, "Open in the simulator"),
                             move || open.emit(route_to(&run))) }
                     }
                 </figure>
             }
         </div>
+    }
+}
+
+/// The label of the button that requests feedback, or `None` if there is no feedback to give. A
+/// written answer cannot be checked, so its explanation serves as a model answer.
+fn check_label(question: &TaskQuestion, language: Language) -> Option<&'static str> {
+    let key = question.key.as_ref()?;
+    match question.question.kind {
+        QuestionKind::Text if key.explanation.is_empty() => None,
+        QuestionKind::Text => Some(tr!(language, "Show model answer")),
+        _ => Some(tr!(language, "Check answer")),
     }
 }
 
