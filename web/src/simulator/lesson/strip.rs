@@ -7,7 +7,9 @@ use quorate_lesson::{LessonPrompt, LessonStep, RunSide};
 use quorate_player::{Blocker, Player, Session, ShownStep};
 use quorate_scenario::describe_action;
 use web_sys::Element;
-use yew::{Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{
+    Html, UseStateHandle, classes, component, html, use_effect_with, use_node_ref, use_state_eq,
+};
 
 use super::lesson_title;
 use super::links::back_link;
@@ -159,31 +161,26 @@ fn Step() -> Html {
     let sim = use_simulator();
     let is_expanded = use_state_eq(|| false);
     let Some(current) = sim.current_step() else { return Html::default() };
-    let (step, language) = (current.step(), sim.language());
-    let details = step.details.optional(language).filter(|_| *is_expanded);
-    let label = if *is_expanded { phrase!("Back to the step") } else { phrase!("Explain more") };
+    let step = current.step();
+    let details = if *is_expanded { step.details.optional(sim.language()) } else { None };
     let waits = sim.player(Player::open_choice).is_some();
-    let is_result = matches!(step.prompt, Some(LessonPrompt::Task(_)));
-    let heading =
-        step.heading.optional(language).or(is_result.then(|| tr!(sim, "Done" as exercise)));
-    let heading = incident_run_label(&sim, &current).unwrap_or_default() + heading.unwrap_or("");
-    let links = html! {
+    let heading = step_heading(&sim, &current);
+
+    let below_heading = html! {
         <>
             if waits {
                 <p class="story-hint">{ tr!(sim, "The run waits for your choice.") }</p>
             }
             <p class="story-links">
                 if !step.details.is_empty() {
-                    <button type="button" class="story-more"
-                        aria-expanded={details.is_some().to_string()}
-                        onclick={move |_| is_expanded.set(!*is_expanded)}>
-                        { sim.tr(label) }
-                    </button>
+                    { details_button(&sim, is_expanded, details.is_some()) }
                 }
                 { step_link(&sim) }
             </p>
         </>
     };
+
+    // Without a heading, the text stands in as the title, and the link back joins the body.
     let earlier = &current.lesson.content().steps[..current.triggered_step.index];
     let body = html! {
         <>
@@ -207,7 +204,33 @@ fn Step() -> Html {
             }
         </>
     };
-    step_parts(&heading, links, body)
+    step_parts(&heading, below_heading, body)
+}
+
+/// The step's heading, after the label of its run. The result of a task has a default heading.
+fn step_heading(sim: &SimulatorContext, current: &ShownStep) -> String {
+    let step = current.step();
+    let heading = match (step.heading.optional(sim.language()), &step.prompt) {
+        (Some(heading), _) => heading,
+        (None, Some(LessonPrompt::Task(_))) => tr!(sim, "Done" as exercise),
+        (None, _) => "",
+    };
+    incident_run_label(sim, current).unwrap_or_default() + heading
+}
+
+/// Switches between the step's text and its further explanation.
+fn details_button(
+    sim: &SimulatorContext,
+    is_expanded: UseStateHandle<bool>,
+    shows_details: bool,
+) -> Html {
+    let label = if *is_expanded { phrase!("Back to the step") } else { phrase!("Explain more") };
+    html! {
+        <button type="button" class="story-more" aria-expanded={shows_details.to_string()}
+            onclick={move |_| is_expanded.set(!*is_expanded)}>
+            { sim.tr(label) }
+        </button>
+    }
 }
 
 /// Explains that the user's action made the next step unreachable. The continue button in the
