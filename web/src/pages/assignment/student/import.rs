@@ -16,7 +16,7 @@ use crate::pages::assignment::view::{Status, alert, button, file_name};
 use crate::pages::assignment::{labs, lessons};
 use crate::platform::browser::save_file;
 use crate::simulator::lesson::{export_progress, is_progress_text};
-use crate::state::use_app;
+use crate::state::{AppContext, use_app};
 use crate::widgets::{Dialog, FileButton};
 
 #[derive(Clone, PartialEq)]
@@ -40,29 +40,25 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
     let language = app.language();
     let state = use_state_eq(|| State::Idle);
     let set_state = state.setter().to_callback();
-    let (dispatcher, importing_work) = (app.dispatcher(), work.clone());
-    let onchoose = use_documents(set_state.reform(move |text: Result<String, String>| {
-        let state = text.and_then(|text| match read(&importing_work, &text, language)? {
-            Some(progress) => Ok(State::Importing(importing_work.as_file(&progress))),
-            None => documents::open(text, &dispatcher, language).map(|()| State::Idle),
-        });
-        state.unwrap_or_else(State::Failed)
-    }));
-    let on_restore = set_state.clone();
+    let onchoose = use_documents(open_file(work, &app, &set_state));
+
+    // Answers from a backup or another tab are imported like a file.
     use_store();
-    use_effect_with((work.clone(), work.slot().restored().get()), move |(work, restored)| {
-        if let Some(restored) = restored {
-            on_restore.emit(State::Importing(work.as_file(restored)));
+    use_effect_with((work.clone(), work.slot().restored().get()), {
+        let set_state = set_state.clone();
+        move |(work, restored)| {
+            if let Some(restored) = restored {
+                set_state.emit(State::Importing(work.as_file(restored)));
+            }
         }
     });
-    let close = set_state.reform(|()| State::Idle);
-    let saved = work.clone();
-    let save = move || {
-        if let Some((progress, file)) = saved.slot().get().zip(saved.progress_file()) {
-            save_file(&file_name(&progress.copy.title, "in-progress.txt"), "text/plain", &file);
-        }
+
+    let save = {
+        let work = work.clone();
+        move || save_progress(&work)
     };
     let reset = set_state.reform(|()| State::ConfirmReset);
+    let close = set_state.reform(|()| State::Idle);
     html! {
         <>
             <div class="buttons">
@@ -89,6 +85,28 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
             }
         </>
     }
+}
+
+fn save_progress(work: &SavedWork) {
+    if let (Some(progress), Some(file)) = (work.slot().get(), work.progress_file()) {
+        save_file(&file_name(&progress.copy.title, "in-progress.txt"), "text/plain", &file);
+    }
+}
+
+/// Returns a callback that imports work on this assignment, and opens any other document.
+fn open_file(
+    work: &SavedWork,
+    app: &AppContext,
+    set_state: &Callback<State>,
+) -> Callback<Result<String, String>> {
+    let (work, dispatcher, language) = (work.clone(), app.dispatcher(), app.language());
+    set_state.reform(move |text: Result<String, String>| {
+        let state = text.and_then(|text| match read(&work, &text, language)? {
+            Some(progress) => Ok(State::Importing(work.as_file(&progress))),
+            None => documents::open(text, &dispatcher, language).map(|()| State::Idle),
+        });
+        state.unwrap_or_else(State::Failed)
+    })
 }
 
 /// Reads a progress file or a submission. Returns `None` if the text is another kind of document
