@@ -69,43 +69,37 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     LAST_TAB.set(*tab);
     let includes_attempt = use_state_eq(|| false);
     let mut scenario = shared_scenario(&sim.session, *includes_attempt);
-    let title = use_state_eq(|| {
-        let example_title =
-            current_example(&sim).map(|example| example.title.as_str(sim.language()).to_owned());
-        scenario.title.clone().or(example_title).unwrap_or_default()
-    });
+    let title = use_state_eq(|| initial_title(&sim, &scenario));
     let figure_state = use_state_eq(|| {
-        sim.player(|it| Figure::new(it, sim.language(), browser::absolute_url("")))
+        sim.player(|player| Figure::new(player, sim.language(), browser::absolute_url("")))
     });
-    scenario.title = Some((*title).clone()).filter(|title| !title.trim().is_empty());
-    let ontitle = title
-        .setter()
-        .to_callback()
-        .reform(|text: String| text.chars().take(limits::TITLE_CHARACTERS_MAX).collect());
-    // Only links include the trace digest. Scripts are meant to be edited, and any edit would
-    // invalidate the digest.
-    let mut linked = sim.player(|it| it.with_digests(scenario.clone()));
-    fit_in_link(&mut linked, &sim.session.read(violated_properties));
+
+    scenario.title = if title.trim().is_empty() { None } else { Some((*title).clone()) };
+    let linked = linked_scenario(&sim, &scenario);
     use_codec_for(&linked);
-    let fragment = fragment(&sim, &linked);
-    let no_link = fragment.as_ref().err().copied();
-    let fragment = fragment.unwrap_or_default();
-    let (title, figure) = ((*title).clone(), (*figure_state).clone());
-    let shared = Shared { scenario: linked.into(), fragment, title, ontitle, figure, figure_state };
+    let (fragment, no_link) = match fragment(&sim, &linked) {
+        Ok(fragment) => (fragment, None),
+        Err(error) => (String::new(), Some(error)),
+    };
+
+    let set_title = title.setter().to_callback();
+    let shared = Shared {
+        scenario: linked.into(),
+        fragment,
+        title: (*title).clone(),
+        ontitle: set_title
+            .reform(|text: String| text.chars().take(limits::TITLE_CHARACTERS_MAX).collect()),
+        figure: (*figure_state).clone(),
+        figure_state,
+    };
     let content = match (*tab, no_link) {
-        (Tab::Link | Tab::Embed, Some(NoLink::NeedsCodec)) => {
-            html! { <p class="faint">{ tr!(sim, "Loading…") }</p> }
-        }
-        (Tab::Link | Tab::Embed, Some(error)) => {
-            let reason = error.reason().render(sim.language());
-            let warning = tr!(sim, "There is no link: {reason}. Save the script under “Data”.");
-            html! { <p class="note is-warning">{ warning }</p> }
-        }
+        (Tab::Link | Tab::Embed, Some(error)) => no_link_note(&sim, error),
         (Tab::Link, None) => html! { <LinkTab ..shared /> },
         (Tab::Embed, None) => html! { <EmbedTab ..shared /> },
         (Tab::Picture, _) => html! { <PictureTab ..shared /> },
         (Tab::Data, _) => data_tab(&sim, &shared, scenario),
     };
+
     let tabs = TABS.map(|(item, id, label)| TabItem {
         id,
         label: sim.tr(label).into(),
@@ -133,6 +127,33 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
             </div>
         </Dialog>
     }
+}
+
+/// The run's own title, or else that of the example that it came from.
+fn initial_title(sim: &SimulatorContext, scenario: &Scenario) -> String {
+    match (&scenario.title, current_example(sim)) {
+        (Some(title), _) => title.clone(),
+        (None, Some(example)) => example.title.as_str(sim.language()).to_owned(),
+        (None, None) => String::new(),
+    }
+}
+
+/// Returns the run in the form that a link holds. Only links include the trace digest. Scripts are
+/// meant to be edited, and any edit would invalidate the digest.
+fn linked_scenario(sim: &SimulatorContext, scenario: &Scenario) -> Scenario {
+    let mut linked = sim.player(|player| player.with_digests(scenario.clone()));
+    fit_in_link(&mut linked, &sim.session.read(violated_properties));
+    linked
+}
+
+/// Replaces a tab that needs a link, while the run has none.
+fn no_link_note(sim: &SimulatorContext, error: NoLink) -> Html {
+    if matches!(error, NoLink::NeedsCodec) {
+        return html! { <p class="faint">{ tr!(sim, "Loading…") }</p> };
+    }
+    let reason = error.reason().render(sim.language());
+    let warning = tr!(sim, "There is no link: {reason}. Save the script under “Data”.");
+    html! { <p class="note is-warning">{ warning }</p> }
 }
 
 fn attempt_label(sim: &SimulatorContext, tab: Tab) -> &'static str {
