@@ -100,63 +100,63 @@ impl State {
         Self { beside: beside.map(Box::new), ..session.read(|it| Self::from_session(it, first)) }
     }
 
+    /// Builds the state of one run, with the nodes and messages that are new since `reported`, and
+    /// updates `reported`.
     fn from_session(session: &Session, reported: &mut Option<ReportedState>) -> Self {
         let (world, timeline) = (session.world(), session.timeline());
-        let (branch, events, processes) = (timeline.current(), world.events(), world.processes());
-        let previous_state =
-            reported.take().filter(|it| it.branch == branch && it.events <= events);
-        let events_before = previous_state.as_ref().map(|previous_state| previous_state.events);
-        let (mut cached, mut strings) =
-            previous_state.map(|it| (it.processes, it.strings)).unwrap_or_default();
-        let nodes = update_cache(&mut cached, processes).into_iter();
-        let nodes = nodes.filter_map(|id| Node::new(session, id, &mut strings)).collect();
-        let is_new = |message: &&InFlightMessage| {
-            events_before.is_none_or(|previous_state| message.cause > previous_state)
+        let (branch, events) = (timeline.current(), world.events());
+
+        // After a rewind or a change of branch, everything is reported again.
+        let (reported_events, mut processes, mut strings) = match reported.take() {
+            Some(last) if last.branch == branch && last.events <= events => {
+                (Some(last.events), last.processes, last.strings)
+            }
+            _ => (None, Vec::new(), StringCache::default()),
         };
-        let messages = world.in_flight().filter(is_new).map(|message| Message {
-            id: message.id.to_string(),
-            from: strings.name(message.id.from),
-            to: strings.name(message.id.to),
-            sent: milliseconds(message.sent_at),
-            arrives: (!message.is_waiting() && !message.is_held)
-                .then(|| milliseconds(message.arrives_at)),
-            lost: message.loss.is_some(),
-        });
-        let messages = messages.collect();
-        *reported = Some(ReportedState { branch, events, processes: cached, strings });
-        let pending_obligation = |position: usize| {
-            let obligation = world.obligation(position)?;
-            Some(Obligation {
-                since: milliseconds(obligation.since),
-                due: obligation.deadline.map(milliseconds),
-            })
-        };
-        // `standing` has no value for a pending property, which `owed` reports instead.
-        let verdicts = session.results().into_iter().zip(session.verdicts());
-        let verdicts = verdicts.map(|(result, verdict)| {
-            if matches!(result.status, PropertyStatus::Pending(_)) { verdict } else { result }
-        });
-        let properties = verdicts.enumerate();
-        let properties = properties.map(|(position, verdict)| Property {
-            id: verdict.property.id,
-            standing: verdict.status.id(),
-            at: verdict.site.map(|at| milliseconds(at.timestamp.tick)),
-            owed: pending_obligation(position),
-            reason: verdict.status.reason().map(|it| it.render(Language::English)),
-        });
+
+        let changed = update_cache(&mut processes, world.processes()).into_iter();
+        let nodes = changed.filter_map(|id| Node::new(session, id, &mut strings)).collect();
+        let messages = world
+            .in_flight()
+            .filter(|message| reported_events.is_none_or(|last| message.cause > last))
+            .map(|message| Message::new(message, &mut strings))
+            .collect();
+        *reported = Some(ReportedState { branch, events, processes, strings });
+
         Self {
             protocol: session.meta().id,
             time: milliseconds(timeline.clock()),
-            events: world.events() as f64,
+            events: events as f64,
             digest: format!("{:x}", world.digest()),
             branch,
             branches: timeline.branches().len(),
             nodes,
             messages,
-            properties: properties.collect(),
+            properties: properties(session),
             beside: None,
         }
     }
+}
+
+fn properties(session: &Session) -> Vec<Property> {
+    let verdicts = session.results().into_iter().zip(session.verdicts());
+    let properties = verdicts.enumerate().map(|(position, (result, verdict))| {
+        // `standing` has no value for a pending property, which `owed` reports instead.
+        let is_pending = matches!(result.status, PropertyStatus::Pending(_));
+        let shown = if is_pending { verdict } else { result };
+        let owed = session.world().obligation(position).map(|obligation| Obligation {
+            since: milliseconds(obligation.since),
+            due: obligation.deadline.map(milliseconds),
+        });
+        Property {
+            id: shown.property.id,
+            standing: shown.status.id(),
+            at: shown.site.map(|site| milliseconds(site.timestamp.tick)),
+            owed,
+            reason: shown.status.reason().map(|reason| reason.render(Language::English)),
+        }
+    });
+    properties.collect()
 }
 
 /// Updates the cached processes that have changed, and returns their node IDs.
@@ -194,6 +194,20 @@ impl Node<ScriptString> {
             headline: strings.text(&view.headline),
             epoch: view.epoch as f64,
         })
+    }
+}
+
+impl Message<ScriptString> {
+    fn new(message: &InFlightMessage, strings: &mut StringCache) -> Self {
+        let is_held = message.is_waiting() || message.is_held;
+        Self {
+            id: message.id.to_string(),
+            from: strings.name(message.id.from),
+            to: strings.name(message.id.to),
+            sent: milliseconds(message.sent_at),
+            arrives: if is_held { None } else { Some(milliseconds(message.arrives_at)) },
+            lost: message.loss.is_some(),
+        }
     }
 }
 
