@@ -62,58 +62,73 @@ pub(super) struct ItemEditorProps {
 #[component]
 pub(super) fn ItemEditor(props: &ItemEditorProps) -> Html {
     let language = use_app().language();
-    let &ItemEditorProps { ref item, index, is_expanded, .. } = props;
+    let &ItemEditorProps { ref item, is_expanded, .. } = props;
+
+    // These depend on code that loads on demand, so they are computed again once it is ready.
     let is_ready = use_needs(Some(item_needs(&item.content)));
     let error = use_memo((item.clone(), props.mode, props.variants, is_ready), |(item, ..)| {
-        is_ready.then(|| validation_error(item, props.mode, props.variants)).flatten()
+        if is_ready { validation_error(item, props.mode, props.variants) } else { None }
     });
-    let summary = use_memo((item.content.clone(), language, is_ready), |(it, ..)| {
-        ItemSummary::new(it, language)
+    let summary = use_memo((item.content.clone(), language, is_ready), |(content, ..)| {
+        ItemSummary::new(content, language)
     });
-    let warnings = use_memo((item.content.clone(), is_ready), |(it, _)| it.warnings(&CATALOG));
-    let error = (*error).as_ref().filter(|_| props.shows_errors || !is_expanded);
+    let warnings =
+        use_memo((item.content.clone(), is_ready), |(content, _)| content.warnings(&CATALOG));
+
+    let error = if props.shows_errors || !is_expanded { (*error).as_ref() } else { None };
+    html! {
+        <li class={classes!("sheet", "surface", is_expanded.then_some("is-expanded"))}>
+            { props.heading.clone() }
+            { summary_row(props, &summary, language) }
+            { alert(error.map(|error| error.message(language))) }
+            { for warnings.iter().map(|text| warning(text.render(language))) }
+            if is_expanded {
+                { form(props, &summary, language) }
+            }
+        </li>
+    }
+}
+
+/// The row that is always visible. Its number is the drag handle, and the whole row accepts a drop.
+fn summary_row(props: &ItemEditorProps, summary: &ItemSummary, language: Language) -> Html {
+    let &ItemEditorProps { ref item, index, is_expanded, .. } = props;
     let id = item.id.clone();
     let act = props.act.reform(move |action| (id.clone(), action));
     let ondragstart = act.reform(|event: DragEvent| {
         // Firefox starts a drag only if drag data has been set.
-        let _ = event.data_transfer().map(|transfer| transfer.set_data("text/plain", ""));
+        if let Some(transfer) = event.data_transfer() {
+            let _ = transfer.set_data("text/plain", "");
+        }
         ItemAction::StartDrag
     });
     let ondrop = act.reform(move |event: DragEvent| {
         event.prevent_default();
         ItemAction::Drop(index)
     });
-    let title = [&item.title, &summary.title].into_iter().find(|it| !it.trim().is_empty());
+
+    let title = [&item.title, &summary.title].into_iter().find(|title| !title.trim().is_empty());
     let origin = if item.content.is_builtin() { phrase!("built-in") } else { phrase!("custom") };
     html! {
-        <li class={classes!("sheet", "surface", is_expanded.then_some("is-expanded"))}>
-            { props.heading.clone() }
-            <div class="item-head flex-row" {ondrop}
-                ondragover={|event: DragEvent| event.prevent_default()}>
-                <span class="item-number round-badge" draggable="true" {ondragstart}
-                    ondragend={act.reform(|_: DragEvent| ItemAction::EndDrag)}
-                    title={tr!(language, "Drag to reorder")}>
-                    { index + 1 }
-                </span>
-                <button type="button" class="item-toggle" aria-expanded={is_expanded.to_string()}
-                    onclick={act.reform(move |_: MouseEvent|
-                        ItemAction::SetExpanded(!is_expanded))}>
-                    <b class="truncate">
-                        { title.map_or(tr!(language, "Untitled"), String::as_str) }
-                    </b>
-                    <small>
-                        { summary.kind.as_str(language) }{ " · " }{ origin.as_str(language) }
-                    </small>
-                </button>
-                { points_field(item, language) }
-                { controls(props, &act, language) }
-            </div>
-            { alert(error.map(|error| error.message(language))) }
-            { for warnings.iter().map(|it| warning(it.render(language))) }
-            if is_expanded {
-                { form(props, &summary, language) }
-            }
-        </li>
+        <div class="item-head flex-row" {ondrop}
+            ondragover={|event: DragEvent| event.prevent_default()}>
+            <span class="item-number round-badge" draggable="true" {ondragstart}
+                ondragend={act.reform(|_: DragEvent| ItemAction::EndDrag)}
+                title={tr!(language, "Drag to reorder")}>
+                { index + 1 }
+            </span>
+            <button type="button" class="item-toggle" aria-expanded={is_expanded.to_string()}
+                onclick={act.reform(move |_: MouseEvent|
+                    ItemAction::SetExpanded(!is_expanded))}>
+                <b class="truncate">
+                    { title.map_or(tr!(language, "Untitled"), String::as_str) }
+                </b>
+                <small>
+                    { summary.kind.as_str(language) }{ " · " }{ origin.as_str(language) }
+                </small>
+            </button>
+            { points_field(item, language) }
+            { controls(props, &act, language) }
+        </div>
     }
 }
 
