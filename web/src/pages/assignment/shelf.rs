@@ -60,60 +60,83 @@ pub(super) fn Shelf(props: &ShelfProps) -> Html {
     let language = use_app().language();
     use_store();
     let is_open = use_state_eq(|| false);
-    let doomed = use_state_eq(|| None::<Rc<Assignment>>);
+    let to_delete = use_state_eq(|| None::<Rc<Assignment>>);
     let set_open = is_open.setter().to_callback();
-    let set_doomed = doomed.setter().to_callback();
-    let onclose = set_open.reform(|()| false);
-    let title = tr!(language, "Stored assignments");
-    let all = if *is_open { all() } else { Vec::new() };
-    let mut superseded = Vec::new();
-    if *is_open {
-        superseded = superseded_definitions(&work_storage::read_all(keys::concerns_definitions));
+    let set_to_delete = to_delete.setter().to_callback();
+    let actions = ListActions {
+        open: props.onopen.clone(),
+        delete: set_to_delete.reform(Some),
+        close: set_open.reform(|()| false),
+    };
+
+    let list = if *is_open { Some(list_dialog(&actions, language)) } else { None };
+    html! {
+        <>
+            if slots().next().is_some() {
+                { button("", tr!(language, "Stored assignments"), move || set_open.emit(true)) }
+            }
+            if let Some(assignment) = (*to_delete).clone() {
+                { delete_dialog(assignment, set_to_delete.reform(|()| None), language) }
+            }
+            // The confirmation of a deletion takes the place of the list.
+            if let (Some(list), None) = (list, &*to_delete) {
+                { list }
+            }
+        </>
     }
+}
+
+#[derive(Clone)]
+struct ListActions {
+    open: Callback<Assignment>,
+    /// Asks for confirmation first.
+    delete: Callback<Rc<Assignment>>,
+    close: Callback<()>,
+}
+
+/// Lists the shelved definitions. Each is described in contrast to another version, if it has one.
+fn list_dialog(actions: &ListActions, language: Language) -> Html {
+    let all = all();
+    let superseded = superseded_definitions(&work_storage::read_all(keys::concerns_definitions));
     let rows = all.iter().map(|assignment| {
         let other = all.iter().find(|other| other.is_other_version_of(assignment));
         let mut lines = definition_lines(assignment, other.unwrap_or(assignment), language);
         if superseded.contains(assignment) {
             lines.insert(1, tr!(language, "Another version has replaced this one.").into());
         }
-        let (chosen, onopen, onclose) = (assignment.clone(), props.onopen.clone(), onclose.clone());
-        let open = move || {
-            onclose.emit(());
-            onopen.emit((*chosen).clone());
-        };
-        let (chosen, set_doomed) = (assignment.clone(), set_doomed.clone());
         html! {
             <div class="split-row wrap-row" role="group" aria-label={assignment.title.clone()}>
                 { excerpt(&lines) }
-                <div class="buttons">
-                    { button("", tr!(language, "Open"), open) }
-                    { button("is-quiet", tr!(language, "Delete"),
-                        move || set_doomed.emit(Some(chosen.clone()))) }
-                </div>
+                { row_buttons(assignment, actions.clone(), language) }
             </div>
         }
     });
     html! {
-        <>
-            if slots().next().is_some() {
-                { button("", title, move || set_open.emit(true)) }
-            }
-            if let Some(assignment) = (*doomed).clone() {
-                { delete_dialog(assignment, set_doomed.reform(|()| None), language) }
-            }
-            if *is_open && doomed.is_none() {
-                <Dialog {title} onclose={onclose.clone()}>
-                    <p>
-                        { tr!(
-                            language,
-                            "These definitions came from a backup, or were set aside when you \
-                             switched to another one.",
-                        ) }
-                    </p>
-                    { for rows }
-                </Dialog>
-            }
-        </>
+        <Dialog title={tr!(language, "Stored assignments")} onclose={actions.close.clone()}>
+            <p>
+                { tr!(
+                    language,
+                    "These definitions came from a backup, or were set aside when you switched to \
+                     another one.",
+                ) }
+            </p>
+            { for rows }
+        </Dialog>
+    }
+}
+
+fn row_buttons(assignment: &Rc<Assignment>, actions: ListActions, language: Language) -> Html {
+    let ListActions { open, delete, close } = actions;
+    let (opened, deleted) = (assignment.clone(), assignment.clone());
+    let open_and_close = move || {
+        close.emit(());
+        open.emit((*opened).clone());
+    };
+    html! {
+        <div class="buttons">
+            { button("", tr!(language, "Open"), open_and_close) }
+            { button("is-quiet", tr!(language, "Delete"), move || delete.emit(deleted.clone())) }
+        </div>
     }
 }
 
