@@ -88,6 +88,11 @@ impl RowProps {
             props.book.decide(row, decision, &text);
         })
     }
+
+    /// True if the teacher has made the decision for `row`. An empty text undoes a decision.
+    fn is_decided(&self, row: usize, decision: Decision) -> bool {
+        self.book.read().decision(row, decision).is_some_and(|text| !text.is_empty())
+    }
 }
 
 /// The controls that choose an attempt, reassign a submission and confirm a version.
@@ -99,66 +104,70 @@ pub(super) fn SubmissionControls(props: &RowProps) -> Html {
     let assigned = gradebook.decision(props.row, Decision::Student).unwrap_or_default();
     let student = use_state_eq(|| assigned.to_owned());
     let Some(row) = gradebook.rows().get(props.row) else { return Html::default() };
-    let attempts = gradebook.attempts(props.row).into_iter().map(|it| (it, &gradebook.rows()[it]));
-    let attempts = attempts.filter(|(_, row)| row.is_submission());
-    let decide =
-        |label: &str, decision, text: &str| props.decision_button(label, props.row, decision, text);
-    let owners = row.possible_owners.iter().map(|it| &gradebook.rows()[*it]).map(|owner| {
+
+    let owners = row.possible_owners.iter().map(|index| {
+        let owner = &gradebook.rows()[*index];
         let label = format!("{}{} {}", tr!(language, "Assign to "), owner.name, owner.student_id);
-        decide(&label, Decision::Student, owner.student_key().unwrap_or_default())
+        let key = owner.student_key().unwrap_or_default();
+        props.decision_button(&label, props.row, Decision::Student, key)
     });
-    let accept = Ruling::Accept.word().as_str(language);
-    let version = if row.flags.iter().any(|flag| flag.kind == FlagKind::OtherVersion) {
-        Some((phrase!("Accept all scores for this version"), accept))
-    } else {
-        let decision = gradebook.decision(props.row, Decision::Version);
-        decision.filter(|it| !it.is_empty()).map(|_| (phrase!("Review this version again"), ""))
-    };
-    let version =
-        version.map(|(label, text)| decide(label.as_str(language), Decision::Version, text));
+    let version = version_button(props, row, language);
+    let attempts = gradebook.attempts(props.row).into_iter();
+    let attempts = attempts.filter(|index| gradebook.rows()[*index].is_submission());
+    let attempts = attempts.map(|index| attempt(props, index, &gradebook.rows()[index], language));
+
     html! {
         <div class="review-list field-stack">
             if version.is_some() || !row.possible_owners.is_empty() {
                 <div class="buttons">{ for owners }{ version }</div>
             }
-            <ul>{ for attempts.map(|(index, row)| attempt(props, index, row, language)) }</ul>
+            <ul>{ for attempts }</ul>
             if row.is_submission() {
                 <div class="reassign">
                     <TextBox label={tr!(language, "Assign to another student (ID or name)")}
                         value={(*student).clone()} limit={TITLE_CHARACTERS_MAX}
                         oninput={student.setter().to_callback()} />
-                    { decide(tr!(language, "Reassign"), Decision::Student, &student) }
+                    { props.decision_button(
+                        tr!(language, "Reassign"), props.row, Decision::Student, &student) }
                 </div>
             }
         </div>
     }
 }
 
+/// The button that accepts a submission for another version of the assignment, or undoes that.
+fn version_button(props: &RowProps, row: &Row, language: Language) -> Option<Html> {
+    let (label, text) = if row.flags.iter().any(|flag| flag.kind == FlagKind::OtherVersion) {
+        (phrase!("Accept all scores for this version"), Ruling::Accept.word().as_str(language))
+    } else if props.is_decided(props.row, Decision::Version) {
+        (phrase!("Review this version again"), "")
+    } else {
+        return None;
+    };
+    Some(props.decision_button(label.as_str(language), props.row, Decision::Version, text))
+}
+
+/// Renders one of a student's submissions, with the rulings that the teacher can make on it.
 fn attempt(props: &RowProps, index: usize, row: &Row, language: Language) -> Html {
     let rule = |label: &Phrase<0>, ruling: Option<Ruling>| {
-        let word = ruling.map_or("", |it| it.word().as_str(language));
+        let word = ruling.map_or("", |ruling| ruling.word().as_str(language));
         props.decision_button(label.as_str(language), index, Decision::Ruling, word)
     };
-    let created = row.submission.as_ref().and_then(|it| it.created).map(|time| {
-        let date = js_sys::Date::new(&(time as f64).into());
-        String::from(date.to_locale_string(tr!(language, "en"), &js_sys::Object::new()))
-    });
-    let total = row.total().filter(|_| row.submission.is_some());
-    let total = total.map(|total| format!("{} {total}", tr!(language, "Total")));
-    let status = (!row.needs_review()).then(|| row.status.label().as_str(language).to_owned());
-    let details: Vec<String> = [status, total, created].into_iter().flatten().collect();
-    let is_open = |kind| matches!(kind, FlagKind::Unmatched | FlagKind::UncertainAttempt);
-    let can_accept = !row.counts_toward_grade() || row.flags.iter().any(|flag| is_open(flag.kind));
-    let is_decided =
-        props.book.read().decision(index, Decision::Ruling).is_some_and(|it| !it.is_empty());
+
+    // An attempt that already counts needs acceptance only if a flag puts it in doubt.
+    let is_in_doubt = row
+        .flags
+        .iter()
+        .any(|flag| matches!(flag.kind, FlagKind::Unmatched | FlagKind::UncertainAttempt));
+    let can_accept = !row.counts_toward_grade() || is_in_doubt;
     html! {
         <li>
-            <div>{ &row.origin }<small>{ details.join(" · ") }</small></div>
+            <div>{ &row.origin }<small>{ attempt_details(row, language) }</small></div>
             <div class="buttons" role="group" aria-label={row.origin.clone()}>
                 if can_accept && row.submission.is_some() {
                     { rule(phrase!("Accept" as gradebook), Some(Ruling::Accept)) }
                 }
-                if is_decided {
+                if props.is_decided(index, Decision::Ruling) {
                     { rule(phrase!("Undo decision"), None) }
                 } else if row.status != RowStatus::Ignored {
                     { rule(phrase!("Ignore"), Some(Ruling::Ignore)) }
@@ -166,6 +175,24 @@ fn attempt(props: &RowProps, index: usize, row: &Row, language: Language) -> Htm
             </div>
         </li>
     }
+}
+
+/// The status, total and time of an attempt, as far as they are known.
+fn attempt_details(row: &Row, language: Language) -> String {
+    let mut details = Vec::new();
+    if !row.needs_review() {
+        details.push(row.status.label().as_str(language).to_owned());
+    }
+    if let Some(submission) = &row.submission {
+        if let Some(total) = row.total() {
+            details.push(format!("{} {total}", tr!(language, "Total")));
+        }
+        if let Some(time) = submission.created {
+            let date = js_sys::Date::new(&(time as f64).into());
+            details.push(date.to_locale_string(tr!(language, "en"), &js_sys::Object::new()).into());
+        }
+    }
+    details.join(" · ")
 }
 
 /// Renders the fields for a comment and for a grade that replaces the sum of the scores.
