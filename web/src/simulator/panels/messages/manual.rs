@@ -2,7 +2,7 @@
 //! awaiting delivery.
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{NodeId, Status, Tick, phrase, text, tr};
+use quorate_core::{NodeId, Phrase, Status, Tick, phrase, text, tr};
 use quorate_lesson::ActionKind;
 use quorate_player::{Command, Mode, Session};
 use quorate_scenario::Scenario;
@@ -120,52 +120,36 @@ fn timeouts(sim: &SimulatorContext, session: &Session) -> Vec<(NodeId, String, A
 pub(super) fn WaitingMessages() -> Html {
     let sim = &use_simulator();
     let (from, to) = (use_state_eq(|| None), use_state_eq(|| None));
-    let filters = [from.setter(), to.setter()];
-    use_effect_with(sim.session.clone(), move |_| filters.iter().for_each(|it| it.set(None)));
+    // Another run may not have the chosen nodes.
+    use_effect_with(sim.session.clone(), {
+        let (from, to) = (from.setter(), to.setter());
+        move |_| {
+            from.set(None);
+            to.set(None);
+        }
+    });
+
     let pattern = MessagePattern { from: Group::new(*from), to: Group::new(*to), kind: None };
     let meta = sim.session.read(Session::meta);
-    let (mut messages, bulk) = sim.session.read(|session| {
-        let names = [text!("Deliver all"), text!("Drop all")];
-        let messages: Vec<_> = session.world().waiting_messages().into_iter().cloned().collect();
-        (messages, bulk_actions(pattern.clone(), names, session.world()))
-    });
-    let empty_text = if !messages.is_empty() {
-        phrase!("No waiting messages match the filter.")
-    } else if sim.session.read(|session| session.world().setup().protocol.offers_requests()) {
-        phrase!("No messages are waiting. Fire a timer or send a request.")
-    } else {
-        phrase!("No messages are waiting.")
-    };
+    let mut messages: Vec<_> = sim
+        .session
+        .read(|session| session.world().waiting_messages().into_iter().cloned().collect());
+    let is_any_waiting = !messages.is_empty();
     messages.retain(|flight| pattern.matches(flight.id, &flight.packet, meta));
     let hidden_count = messages.len().saturating_sub(SHOWN_MAX);
-    let filter = |label, any, endpoint: &UseStateHandle<Option<NodeId>>| {
-        let onchange = endpoint.setter().to_callback().reform(|it: String| parse_endpoint(&it));
-        html! {
-            <Select label={sim.tr(label)} options={endpoint_options(sim, Some(any))}
-                value={endpoint_value(**endpoint)} {onchange} />
-        }
-    };
-    let bulk = bulk.into_iter().filter(|item| sim.allows_action(&item.action)).map(|item| {
-        let name = item.name.render(sim.language());
-        html! {
-            <button type="button" class="button is-small" data-control={name.clone()}
-                onclick={sim.act_on_click(item.action)}>
-                { name }
-            </button>
-        }
-    });
+
     html! {
         <section class="part waiting" id="message-list" tabindex="-1"
             aria-label={tr!(sim, "Waiting messages")}>
             <h3>{ tr!(sim, "Waiting messages") }</h3>
             <div class="message-filter wrap-row">
-                { filter(phrase!("From" as scenario), phrase!("any sender"), &from) }
+                { node_filter(sim, phrase!("From" as scenario), phrase!("any sender"), &from) }
                 <span aria-hidden="true">{ "→" }</span>
-                { filter(phrase!("To" as scenario), phrase!("any receiver"), &to) }
-                <span class="buttons tight">{ for bulk }</span>
+                { node_filter(sim, phrase!("To" as scenario), phrase!("any receiver"), &to) }
+                { bulk_buttons(sim, pattern) }
             </div>
             if messages.is_empty() {
-                <p class="empty">{ sim.tr(empty_text) }</p>
+                <p class="empty">{ empty_text(sim, is_any_waiting) }</p>
             }
             <ul class="messages">
                 { for messages.iter().take(SHOWN_MAX).map(|flight| row(sim, meta, flight)) }
@@ -179,5 +163,46 @@ pub(super) fn WaitingMessages() -> Html {
                 </p>
             }
         </section>
+    }
+}
+
+/// A drop-down list that chooses one node. `any` names the option that matches all nodes.
+fn node_filter(
+    sim: &SimulatorContext,
+    label: &'static Phrase<0>,
+    any: &'static Phrase<0>,
+    node: &UseStateHandle<Option<NodeId>>,
+) -> Html {
+    let onchange = node.setter().to_callback().reform(|value: String| parse_endpoint(&value));
+    html! {
+        <Select label={sim.tr(label)} options={endpoint_options(sim, Some(any))}
+            value={endpoint_value(**node)} {onchange} />
+    }
+}
+
+/// The buttons that deliver or drop all messages that match `pattern`.
+fn bulk_buttons(sim: &SimulatorContext, pattern: MessagePattern) -> Html {
+    let names = [text!("Deliver all"), text!("Drop all")];
+    let items = sim.session.read(|session| bulk_actions(pattern, names, session.world()));
+    let buttons = items.into_iter().filter(|item| sim.allows_action(&item.action)).map(|item| {
+        let name = item.name.render(sim.language());
+        html! {
+            <button type="button" class="button is-small" data-control={name.clone()}
+                onclick={sim.act_on_click(item.action)}>
+                { name }
+            </button>
+        }
+    });
+    html! { <span class="buttons tight">{ for buttons }</span> }
+}
+
+/// Explains why the list is empty.
+fn empty_text(sim: &SimulatorContext, is_any_waiting: bool) -> &'static str {
+    if is_any_waiting {
+        tr!(sim, "No waiting messages match the filter.")
+    } else if sim.session.read(|session| session.world().setup().protocol.offers_requests()) {
+        tr!(sim, "No messages are waiting. Fire a timer or send a request.")
+    } else {
+        tr!(sim, "No messages are waiting.")
     }
 }
