@@ -1,6 +1,8 @@
 //! The commands that a script declares. The toolbar, the menus and the inspector share one form.
 
+use std::cell::RefCell;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 use quorate_core::meta::{COMMAND_ARGUMENTS_MAX, CommandForm, InputInfo, Receiver};
 use quorate_core::{
@@ -11,8 +13,8 @@ use quorate_player::{Mode, Session};
 use quorate_simulator::{Action, Setup};
 use web_sys::{Element, HtmlInputElement};
 use yew::{
-    Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, classes, component, html,
-    use_force_update, use_mut_ref,
+    Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, classes, component, hook,
+    html, use_force_update, use_mut_ref,
 };
 
 use super::{ActionItem, endpoint_options, parse_endpoint};
@@ -187,16 +189,10 @@ pub(crate) struct CommandEntryProps {
 #[component]
 pub(crate) fn CommandEntry(props: &CommandEntryProps) -> Html {
     let (sim, command) = (use_simulator(), props.command);
-    let (stored, rerender) = (use_mut_ref(Draft::default), use_force_update());
+    let (stored, edit) = use_command_draft();
     let draft = stored.borrow().clone();
-    let edit: Edit = {
-        let stored = stored.clone();
-        Callback::from(move |change: Box<dyn FnOnce(&mut Draft)>| {
-            stored.borrow_mut().error = None;
-            change(&mut stored.borrow_mut());
-            rerender.force_update();
-        })
-    };
+    let is_dialog = props.onsent.is_some();
+
     let onsubmit = {
         let (session, edit, onsent) = (sim.session.clone(), edit.clone(), props.onsent.clone());
         Callback::from(move |()| {
@@ -208,20 +204,15 @@ pub(crate) fn CommandEntry(props: &CommandEntryProps) -> Html {
             }
         })
     };
-    // Browsers disagree on whether Enter in a drop-down list submits its form.
-    let submit = onsubmit.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        let target = event.target_dyn_into::<Element>();
-        if event.key() == "Enter" && target.is_some_and(|it| it.tag_name() == "SELECT") {
-            event.prevent_default();
-            submit.emit(());
-        }
+    let onkeydown = submit_from_select(onsubmit.clone());
+    // Outside a dialog, the error covers the picture. An empty edit clears it when the user leaves.
+    let onfocusout = if draft.error.is_some() && !is_dialog {
+        Some(edit.reform(|_| -> Box<dyn FnOnce(&mut Draft)> { Box::new(|_| ()) }))
+    } else {
+        None
     };
-    let (label, is_dialog) =
-        (command.info.description().render(sim.language()), props.onsent.is_some());
-    // Outside a dialog, the error covers the picture.
-    let onfocusout = (draft.error.is_some() && !is_dialog)
-        .then(|| edit.reform(|_| -> Box<dyn FnOnce(&mut Draft)> { Box::new(|_| ()) }));
+
+    let label = command.info.description().render(sim.language());
     let button = html! {
         <SubmitButton {onsubmit}
             class={if is_dialog { "button is-primary" } else { "button tool command-name" }}>
@@ -245,6 +236,33 @@ pub(crate) fn CommandEntry(props: &CommandEntryProps) -> Html {
             { after }
         </form>
     }
+}
+
+/// Returns the latest draft, and a callback that changes it. Every change first clears the error.
+#[hook]
+fn use_command_draft() -> (Rc<RefCell<Draft>>, Edit) {
+    let stored = use_mut_ref(Draft::default);
+    let rerender = use_force_update();
+    let edit = {
+        let stored = stored.clone();
+        Callback::from(move |change: Box<dyn FnOnce(&mut Draft)>| {
+            stored.borrow_mut().error = None;
+            change(&mut stored.borrow_mut());
+            rerender.force_update();
+        })
+    };
+    (stored, edit)
+}
+
+/// Makes Enter in a drop-down list submit its form, which not every browser does.
+fn submit_from_select(submit: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let target = event.target_dyn_into::<Element>();
+        if event.key() == "Enter" && target.is_some_and(|target| target.tag_name() == "SELECT") {
+            event.prevent_default();
+            submit.emit(());
+        }
+    })
 }
 
 fn argument_fields(
