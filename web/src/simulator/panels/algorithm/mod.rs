@@ -38,21 +38,15 @@ pub(crate) fn AlgorithmPanel() -> Html {
     use_show_breakpoint(&sim);
 
     let node = followed_node(&sim);
+    let citation = sim.app.run.citation.map(|(citation, _)| citation);
     let (listing, highlight) = sim.session.read(|session| {
-        let execution = session.execution(node, sim.app.run.citation.map(|(citation, _)| citation));
+        let execution = session.execution(node, citation);
         let fired_rules = execution.as_ref().map_or(&[][..], |execution| &execution.rules);
-        let active_listing = full_listing.for_settings(
-            &session.world().setup().parameters,
-            fired_rules,
-            session.bugs(),
-        );
-        let mut used_rules = session.recent_rules();
-        used_rules.extend(fired_rules);
-        let active_listing = active_listing.without_unused_extensions(&used_rules, session.bugs());
-        let searched_listing = if sim.app.shows_rust { rust.functions() } else { &active_listing };
-        let highlight =
-            execution.map(|it| Highlight::new(&it, searched_listing, session, sim.language()));
-        (active_listing, highlight)
+        let listing = active_listing(&full_listing, fired_rules, session);
+        let searched = if sim.app.shows_rust { rust.functions() } else { &listing };
+        let highlight = execution
+            .map(|execution| Highlight::new(&execution, searched, session, sim.language()));
+        (listing, highlight)
     });
     let handlers = match (sim.app.shows_rust, *shows_all) {
         (true, _) => rust.handlers(),
@@ -62,17 +56,9 @@ pub(crate) fn AlgorithmPanel() -> Html {
     let view = (rust.view_key(), *shows_all);
     scroll::use_follow_highlight(&sim, &root, highlight.as_ref(), view, rust.on_open());
 
-    let controls = ListingControls {
-        protocol: ProtocolProp(meta),
-        language: sim.language(),
-        syntax: if sim.app.shows_rust { Syntax::Rust } else { Syntax::Pseudocode },
-        shows_conditions: *shows_all,
-        node,
-        breakpoints: sim.session.read(|session| session.breakpoints().clone()),
-        bugs: sim.session.read(Session::bugs),
-        allows_bugs: sim.allows(ActionKind::Bug),
-        oncommand,
-    };
+    let controls = listing_controls(&sim, node, *shows_all, oncommand);
+    let handlers = handlers.into_iter().map(|code| handler(code, &controls, highlight.as_ref()));
+    // For Rust, the footer's switch shows the whole file instead of all settings.
     let show_all_state = if sim.app.shows_rust { rust.whole_file.clone() } else { shows_all };
     html! {
         <div class={classes!(
@@ -86,11 +72,37 @@ pub(crate) fn AlgorithmPanel() -> Html {
                     { rust.file_bar(&sim) }
                 }
             </div>
-            <div class="algorithm-body">
-                { for handlers.into_iter().map(|it| handler(it, &controls, highlight.as_ref())) }
-            </div>
+            <div class="algorithm-body">{ for handlers }</div>
             { bars::footer(&sim, &controls, &show_all_state) }
         </div>
+    }
+}
+
+/// The pseudocode for the run's settings and bugs, without the extensions that it has not used.
+fn active_listing(full: &Listing, fired_rules: &[&'static str], session: &Session) -> Listing {
+    let parameters = &session.world().setup().parameters;
+    let listing = full.for_settings(parameters, fired_rules, session.bugs());
+    let mut used_rules = session.recent_rules();
+    used_rules.extend(fired_rules);
+    listing.without_unused_extensions(&used_rules, session.bugs())
+}
+
+fn listing_controls(
+    sim: &SimulatorContext,
+    node: Option<NodeId>,
+    shows_conditions: bool,
+    oncommand: Callback<Command>,
+) -> ListingControls {
+    ListingControls {
+        protocol: ProtocolProp(sim.session.read(Session::meta)),
+        language: sim.language(),
+        syntax: if sim.app.shows_rust { Syntax::Rust } else { Syntax::Pseudocode },
+        shows_conditions,
+        node,
+        breakpoints: sim.session.read(|session| session.breakpoints().clone()),
+        bugs: sim.session.read(Session::bugs),
+        allows_bugs: sim.allows(ActionKind::Bug),
+        oncommand,
     }
 }
 
