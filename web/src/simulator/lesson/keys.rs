@@ -1,10 +1,9 @@
 //! Page-wide handling of Escape and the lesson shortcuts. Elements that handle these keys
 //! themselves take precedence.
 
-use gloo::utils::document;
 use quorate_player::{Command, Mode, Player, Target};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{Element, KeyboardEvent};
 use yew::{hook, use_effect_with};
 
 use super::ending::finish;
@@ -31,24 +30,55 @@ pub(super) fn use_lesson_keys(sim: &SimulatorContext) {
     });
 }
 
+/// The element that received a key press. It decides which keys are left for the page.
+struct KeyTarget {
+    element: Option<Element>,
+    is_repeat: bool,
+}
+
+impl KeyTarget {
+    fn of(event: &KeyboardEvent) -> Self {
+        let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        Self { element, is_repeat: event.repeat() }
+    }
+
+    fn is_within(&self, selector: &str) -> bool {
+        let Some(element) = &self.element else { return false };
+        matches!(element.closest(selector), Ok(Some(_)))
+    }
+
+    /// A choice keeps the focus after the answer. A held key must not skip the feedback.
+    fn is_given_answer(&self) -> bool {
+        self.is_within(".story-strip .is-choice[aria-disabled=true]") && !self.is_repeat
+    }
+
+    /// A focused control handles Space itself, but the lesson's text does not.
+    fn leaves_space(&self) -> bool {
+        !self.is_within(INTERACTIVE) || self.is_within(".story-strip:focus, #story-title:focus")
+    }
+
+    /// The lesson's own buttons have no use for the other lesson keys.
+    fn leaves_lesson_keys(&self) -> bool {
+        self.leaves_space() || self.is_within(".story-nav") || self.is_given_answer()
+    }
+
+    /// Few elements use the keys that a presentation remote sends.
+    fn leaves_clicker_keys(&self) -> bool {
+        !self.is_within("input, textarea, select, dialog, [role=slider]")
+    }
+}
+
 /// Handles a key press. Returns false if the key has no effect in the current state.
 fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let is_within = |selector: &str| {
-        target.as_ref().is_some_and(|it| it.closest(selector).ok().flatten().is_some())
-    };
-    let is_on_text = is_within(".story-strip:focus, #story-title:focus");
-    // A choice keeps the focus after the answer. A held key must not skip the feedback.
-    let is_on_answer = is_within(".story-strip .is-choice[aria-disabled=true]") && !event.repeat();
-    let is_key_available =
-        !is_within(INTERACTIVE) || is_within(".story-nav") || is_on_text || is_on_answer;
     // A question takes the focus from the continue button, whose keys must keep working.
-    if (is_within("h2#story-title") || is_on_answer)
+    let target = KeyTarget::of(event);
+    if (target.is_within("h2#story-title") || target.is_given_answer())
         && matches!(event.key().as_str(), "Enter" | " ")
         && browser::click(".story-continue")
     {
         return true;
     }
+
     // An open dialog handles all key presses, even if its focused element has been removed.
     if browser::has_element("dialog[open]") || sim.app.presentation.leaves_to_host(&event.key()) {
         return false;
@@ -57,42 +87,48 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     {
         return true;
     }
-    if sim.mode() != Mode::Lesson
-        && sim.player(Player::suspended_step).is_some()
+    if sim.mode() == Mode::Lesson {
+        return handle_lesson_key(sim, event, &target);
+    }
+
+    // Outside a lesson, a remote returns to the suspended lesson or controls the presented run.
+    if sim.player(Player::suspended_step).is_some()
         && lesson_key(sim, event) == Some(LessonKey::ClickerBack)
     {
         sim.send(Command::ReturnToLesson);
         return true;
     }
-    if sim.mode() != Mode::Lesson && sim.app.previous_display_mode.is_some() {
-        return !is_typing(event) && handle_presentation_key(sim, event);
-    }
-    if sim.mode() != Mode::Lesson {
+    let is_presenting = sim.app.previous_display_mode.is_some();
+    is_presenting && !is_typing(event) && handle_presentation_key(sim, event)
+}
+
+/// Handles a key press during a lesson, unless the focused element needs that key.
+fn handle_lesson_key(sim: &SimulatorContext, event: &KeyboardEvent, target: &KeyTarget) -> bool {
+    let Some(key) = lesson_key(sim, event) else { return false };
+    let is_available = match key {
+        LessonKey::ClickerNext | LessonKey::ClickerBack => target.leaves_clicker_keys(),
+        LessonKey::Continue => target.leaves_space(),
+        _ => target.leaves_lesson_keys(),
+    };
+    if !is_available {
         return false;
     }
-    // Few elements use the keys that a presentation remote sends.
-    let is_clicker_available = !is_within("input, textarea, select, dialog, [role=slider]");
-    let Some(key) = lesson_key(sim, event) else { return false };
+
     match key {
-        LessonKey::ClickerNext if is_clicker_available => go_forward(sim),
-        LessonKey::ClickerBack if is_clicker_available => sim.send(Command::Back),
-        LessonKey::Next if is_key_available => go_forward(sim),
-        LessonKey::Back if is_key_available => sim.send(Command::Back),
-        // A focused button handles Space itself.
-        LessonKey::Continue if !is_within(INTERACTIVE) || is_on_text => {
-            go_forward(sim);
-        }
-        LessonKey::Exit if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),
-        LessonKey::Answer if is_key_available && sim.app.has_shortcuts() => {
-            let Some(digit) = shortcuts::digit(event) else { return false };
-            // Built-in and custom questions use the same markup.
-            let selector = format!(".story-strip .story-answers li:nth-child({digit}) button");
-            let Ok(Some(button)) = document().query_selector(&selector) else { return false };
-            button.unchecked_into::<HtmlElement>().click();
-        }
+        LessonKey::Next | LessonKey::ClickerNext | LessonKey::Continue => go_forward(sim),
+        LessonKey::Back | LessonKey::ClickerBack => sim.send(Command::Back),
+        LessonKey::Exit if !sim.app.route.is_course() => exit_lesson(sim),
+        LessonKey::Answer if sim.app.has_shortcuts() => return click_answer(event),
         _ => return false,
     }
     true
+}
+
+/// Clicks the answer whose number was pressed. Returns false if there is no such answer.
+fn click_answer(event: &KeyboardEvent) -> bool {
+    let Some(digit) = shortcuts::digit(event) else { return false };
+    // Built-in and custom questions use the same markup.
+    browser::click(&format!(".story-strip .story-answers li:nth-child({digit}) button"))
 }
 
 /// Some remotes send Up and Down instead of Page Up and Page Down. Outside slides, those keys must
