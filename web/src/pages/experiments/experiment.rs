@@ -37,32 +37,25 @@ struct Measurement {
 pub(super) fn Experiment(props: &ExperimentProps) -> Html {
     let language = use_app().language();
     let job = use_job();
-    let deps = (props.id, props.settings.clone());
-    let measurement =
-        use_memo(deps.clone(), |(id, settings)| Measurement::new(id, settings).map(Rc::new));
-    let job_to_cancel = job.clone();
-    use_effect_with(deps, move |_| move || job_to_cancel.clear());
-    let (start, is_loading) = use_start(props.id, (*measurement).clone(), job.clone());
-    let has_recording = use_needs(Some(Needs::texts(find(props.id).map(|it| it.recording))));
+    let measurement = use_measurement(props, &job);
+    let (start, is_starting) = use_start(props.id, measurement.clone(), job.clone());
+    let recording = find(props.id).map(|experiment| experiment.recording);
+    let has_recording = use_needs(Some(Needs::texts(recording)));
     let recorded = use_memo((props.id, has_recording), |(id, _)| Results::recorded(find(id)?));
-    let Some(measurement) = &*measurement else { return Html::default() };
+    let Some(measurement) = measurement else { return Html::default() };
+
     let run = measurement.run.borrow();
     let (experiment, progress) = (run.experiment(), run.progress());
-    let state = Some(job.state()).filter(|state| state.request.is_some());
-    let has_defaults = run.settings().iter().all(|(it, value)| it.domain.default_value() == *value);
-    let results = if state.is_some() { Some(run.results()) } else { (*recorded).clone() };
-    let note = match state {
-        Some(state) => status(state, &run, language),
-        None if is_loading || !has_recording => tr!(language, "Loading…").to_owned(),
-        None if has_defaults => {
-            tr!(language, "These results are recorded. Run computes them again in your browser.")
-                .to_owned()
-        }
-        None => tr!(
-            language,
-            "These results were recorded with the default settings. Run computes them with yours.",
-        )
-        .to_owned(),
+    let has_defaults =
+        run.settings().iter().all(|(setting, value)| setting.domain.default_value() == *value);
+
+    // The recorded results stand in until the user starts the experiment.
+    let has_started = job.state().request.is_some();
+    let (results, note) = if has_started {
+        (Some(run.results()), status(job.state(), &run, language))
+    } else {
+        let is_loading = is_starting || !has_recording;
+        ((*recorded).clone(), recording_note(is_loading, has_defaults, language).to_owned())
     };
     html! {
         <article class="experiment surface">
@@ -73,7 +66,7 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
                 </div>
                 { start_button(&job, start, language) }
                 <p class="progress-line stack is-compact meta">
-                    if state.is_some() {
+                    if has_started {
                         <progress max={progress.total.to_string()} value={progress.done.to_string()}
                             aria-label={tr!(language, "Trials completed")} />
                     }
@@ -83,7 +76,8 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
             { for measurement.errors.iter().map(|error| html! {
                 <p class="note is-error" role="alert">{ error }</p>
             }) }
-            if has_defaults || state.is_none() {
+            // The finding describes the results of the default settings.
+            if has_defaults || !has_started {
                 <p class="finding">{ experiment.finding.as_str(language) }</p>
             }
             { results.as_ref().map(|results| charts(props.id, results)) }
@@ -91,6 +85,30 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
             <SettingsForm id={props.id} settings={props.settings.clone()} />
             { results.map(|results| table(experiment, &results.rows, language)) }
         </article>
+    }
+}
+
+/// Returns the measurement for the current settings. A change of settings cancels the job.
+#[hook]
+fn use_measurement(props: &ExperimentProps, job: &JobHandle) -> Option<Rc<Measurement>> {
+    let deps = (props.id, props.settings.clone());
+    let measurement =
+        use_memo(deps.clone(), |(id, settings)| Measurement::new(id, settings).map(Rc::new));
+    let job = job.clone();
+    use_effect_with(deps, move |_| move || job.clear());
+    (*measurement).clone()
+}
+
+fn recording_note(is_loading: bool, has_defaults: bool, language: Language) -> &'static str {
+    if is_loading {
+        tr!(language, "Loading…")
+    } else if has_defaults {
+        tr!(language, "These results are recorded. Run computes them again in your browser.")
+    } else {
+        tr!(
+            language,
+            "These results were recorded with the default settings. Run computes them with yours.",
+        )
     }
 }
 
