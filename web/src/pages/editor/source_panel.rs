@@ -17,7 +17,7 @@ use super::highlight::{CodeLines, LineMark};
 use super::trace::CallTrace;
 use crate::drafts;
 use crate::navigation::navigate;
-use crate::simulator::context::use_simulator;
+use crate::simulator::context::{SimulatorContext, use_simulator};
 
 /// The code as the panel shows it. A topic's comments appear only in the reader's language.
 struct Sources {
@@ -73,6 +73,7 @@ impl Sources {
     }
 }
 
+/// Shows the running code, with marks on the lines of the current call.
 #[component]
 pub(crate) fn SourcePanel() -> Html {
     let (sim, listing) = (use_simulator(), use_node_ref());
@@ -81,37 +82,28 @@ pub(crate) fn SourcePanel() -> Html {
     });
     let sources = (*sources).clone();
     let trace = CallTrace::current(&sim);
-    let line = trace.as_ref().filter(|_| !sim.is_playing()).zip(sources.as_ref());
-    let line = line.map(|(trace, sources)| sources.shown_line(trace.last_line));
+
+    // While the run is paused, the last line that ran stays in view.
+    let line = match (&trace, &sources) {
+        (Some(trace), Some(sources)) if !sim.is_playing() => {
+            Some(sources.shown_line(trace.last_line))
+        }
+        _ => None,
+    };
     use_effect_with((listing.clone(), line), |(listing, line)| {
         if let (Some(listing), Some(line)) = (listing.cast::<Element>(), *line) {
             scroll_to_line(&listing, line);
         }
     });
     let Some(sources) = sources else { return Html::default() };
-    let onclick = {
-        let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
-        let sources = Rc::clone(&sources);
-        move |_| navigate(Document::Draft(session.read(|it| sources.copy(it))).route(), &dispatcher)
-    };
-    let [note, edit] = if sim.session.read(Session::runs_user_code) {
-        [
-            phrase!("This run uses a custom protocol. Its code runs in a sandbox."),
-            phrase!("Edit a copy"),
-        ]
-    } else {
-        [phrase!("Every node runs this Rhai script."), phrase!("Edit this code")]
-    };
+
     let marks = trace.as_ref().map(|trace| trace.marks(&sim)).unwrap_or_default();
     let [marks, drawing_marks] = sources.place(marks);
     let error = trace.as_ref().and_then(|trace| trace.error.as_ref());
     html! {
         <div class="source-panel flex-column">
             <h2 class="visually-hidden">{ tr!(sim, "Code") }</h2>
-            <div class="source-panel-head split-row">
-                <p class="faint">{ sim.tr(note) }</p>
-                <button type="button" class="button" {onclick}>{ sim.tr(edit) }</button>
-            </div>
+            { head(&sim, Rc::clone(&sources)) }
             if let Some(error) = error {
                 <p class="note is-error">{ error.render(sim.language()) }</p>
             }
@@ -136,6 +128,29 @@ pub(crate) fn SourcePanel() -> Html {
                     </details>
                 }
             </div>
+        </div>
+    }
+}
+
+/// Says whose code this is, beside a button that opens a copy in the editor.
+fn head(sim: &SimulatorContext, sources: Rc<Sources>) -> Html {
+    let (note, label) = if sim.session.read(Session::runs_user_code) {
+        (
+            phrase!("This run uses a custom protocol. Its code runs in a sandbox."),
+            phrase!("Edit a copy"),
+        )
+    } else {
+        (phrase!("Every node runs this Rhai script."), phrase!("Edit this code"))
+    };
+    let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
+    let onclick = move |_| {
+        let draft = session.read(|session| sources.copy(session));
+        navigate(Document::Draft(draft).route(), &dispatcher);
+    };
+    html! {
+        <div class="source-panel-head split-row">
+            <p class="faint">{ sim.tr(note) }</p>
+            <button type="button" class="button" {onclick}>{ sim.tr(label) }</button>
         </div>
     }
 }
