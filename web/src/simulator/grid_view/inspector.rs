@@ -59,6 +59,10 @@ pub(crate) fn propagation_details(sim: &SimulatorContext, node: NodeId) -> Html 
         Some(PropagationTrace::new(session.world().monitor()?.propagation()?, node))
     });
     let Some(trace) = trace else { return Html::default() };
+    html! { <>{ recipients_section(sim, &trace) }{ path_section(sim, &trace) }</> }
+}
+
+fn recipients_section(sim: &SimulatorContext, trace: &PropagationTrace) -> Html {
     let recipients = trace.sends.iter().map(|(send, is_first_delivery)| {
         let result = match is_first_delivery {
             Some(true) => phrase!("first delivery"),
@@ -75,49 +79,48 @@ pub(crate) fn propagation_details(sim: &SimulatorContext, node: NodeId) -> Html 
     });
     let headers: [&'static Phrase<0>; 3] =
         [phrase!("time"), phrase!("recipient"), phrase!("result")];
-    let arrival_summary = trace.path.last().map(|arrival| {
-        let hops = trace.path.len() - 1;
-        text!(
+    html! {
+        <section class="part">
+            <h3>{ tr!(sim, "Nodes contacted") }</h3>
+            if trace.sends.is_empty() {
+                <p class="faint">{ tr!(sim, "None yet.") }</p>
+            } else {
+                <table class="grid-recipients">
+                    <thead><tr>{ for headers.map(|head| html! {
+                        <th scope="col">{ sim.tr(head) }</th>
+                    }) }</tr></thead>
+                    <tbody>{ for recipients }</tbody>
+                </table>
+            }
+        </section>
+    }
+}
+
+/// Of a long path, only the end is listed.
+fn path_section(sim: &SimulatorContext, trace: &PropagationTrace) -> Html {
+    let summary = match trace.path.split_last() {
+        Some((arrival, earlier)) => text!(
             "{count} hop, {time}" | "{count} hops, {time}",
-            count = hops,
+            count = earlier.len(),
             time = Argument::Duration(arrival.at),
         )
-        .render(sim.language())
-    });
+        .render(sim.language()),
+        None => String::new(),
+    };
     let skipped = trace.path.len().saturating_sub(PATH_LENGTH_MAX);
-    let path = trace.path.iter().skip(skipped).enumerate();
+    let nodes = trace.path.iter().skip(skipped).enumerate().map(|(index, arrival)| {
+        let arrow = if index > 0 { " → " } else { "" };
+        html! { <>{ arrow }{ node_button(sim, arrival.node) }</> }
+    });
     html! {
-        <>
-            <section class="part">
-                <h3>{ tr!(sim, "Nodes contacted") }</h3>
-                if trace.sends.is_empty() {
-                    <p class="faint">{ tr!(sim, "None yet.") }</p>
-                } else {
-                    <table class="grid-recipients">
-                        <thead><tr>{ for headers.map(|head| html! {
-                            <th scope="col">{ sim.tr(head) }</th>
-                        }) }</tr></thead>
-                        <tbody>{ for recipients }</tbody>
-                    </table>
-                }
-            </section>
-            <section class="part">
-                <h3>
-                    { tr!(sim, "Propagation path") }
-                    <small>{ arrival_summary.unwrap_or_default() }</small>
-                </h3>
-                if trace.path.is_empty() {
-                    <p class="faint">{ tr!(sim, "This node has not received the update.") }</p>
-                } else {
-                    <p class="grid-path">
-                        { for path.map(|(index, arrival)| html! {
-                            <>{ if index > 0 {
-                                " → " } else { "" } }{ node_button(sim, arrival.node) }</>
-                        }) }
-                    </p>
-                }
-            </section>
-        </>
+        <section class="part">
+            <h3>{ tr!(sim, "Propagation path") }<small>{ summary }</small></h3>
+            if trace.path.is_empty() {
+                <p class="faint">{ tr!(sim, "This node has not received the update.") }</p>
+            } else {
+                <p class="grid-path">{ for nodes }</p>
+            }
+        </section>
     }
 }
 
