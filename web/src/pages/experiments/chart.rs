@@ -7,8 +7,8 @@ use quorate_diagram::svg::{self, DocumentOptions};
 use quorate_diagram::{LabeledPlot, Plot, PlotOptions, Point, Shape, Size, bar_chart, class};
 use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, PointerEvent, Properties, UseStateHandle, component, html,
-    use_memo, use_node_ref, use_state_eq,
+    Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, UseStateHandle, component,
+    hook, html, use_memo, use_node_ref, use_state_eq,
 };
 
 use crate::platform::browser::{save_file, use_element_size};
@@ -32,12 +32,17 @@ pub(super) struct ChartProps {
     pub(super) chart: Chart,
 }
 
+#[hook]
+fn use_width(host: &NodeRef) -> f64 {
+    f64::from(use_element_size(host).map_or(WIDTH_INITIAL, |(width, _)| width.max(1)))
+}
+
 /// A table of bars, which states every value.
 #[component]
 pub(super) fn BarChart(ChartProps { id, chart }: &ChartProps) -> Html {
     let app = use_app();
     let host = use_node_ref();
-    let width = f64::from(use_element_size(&host).map_or(WIDTH_INITIAL, |(width, _)| width.max(1)));
+    let width = use_width(&host);
     let title = chart.title.render(app.language());
     let shape = bar_chart(chart, width, app.language());
     html! {
@@ -57,10 +62,11 @@ pub(super) fn LineChart(props: &ChartProps) -> Html {
     let app = use_app();
     let language = app.language();
     let host = use_node_ref();
-    let width = f64::from(use_element_size(&host).map_or(WIDTH_INITIAL, |(width, _)| width.max(1)));
+    let width = use_width(&host);
     let hidden_groups = use_state_eq(SortedSet::new);
     // The series index and point index of the selected point.
     let selected_point = use_state_eq(|| None::<(usize, usize)>);
+
     let mut chart = props.chart.clone();
     chart.series.retain(|series| !hidden_groups.contains(&series.group));
     let chart = Rc::new(chart);
@@ -70,18 +76,15 @@ pub(super) fn LineChart(props: &ChartProps) -> Html {
         use_memo((Rc::clone(&chart), PlotOptions { size, language }), |(chart, options)| {
             LabeledPlot::new(chart, *options)
         });
+
+    // The pointer selects the nearest point, and the arrow keys move from the selected one.
     let onpointermove = {
-        let (host, set) = (host.clone(), selected_point.setter());
+        let (host, selected_point) = (host.clone(), selected_point.setter());
         let (layout, chart) = (Rc::clone(&layout), Rc::clone(&chart));
         Callback::from(move |event: PointerEvent| {
-            let Some(area) = host.cast::<Element>().map(|host| host.get_bounding_client_rect())
-            else {
-                return;
-            };
-            let x = f64::from(event.client_x()) - area.left();
-            let y = f64::from(event.client_y()) - area.top();
-            let nearest = layout.plot.nearest(&chart, Point::new(x, y), HOVER_DISTANCE_MAX);
-            set.set(nearest.map(|reading| (reading.series, reading.position)));
+            let Some(pointer) = position_in(&host, &event) else { return };
+            let nearest = layout.plot.nearest(&chart, pointer, HOVER_DISTANCE_MAX);
+            selected_point.set(nearest.map(|reading| (reading.series, reading.position)));
         })
     };
     let onkeydown = {
@@ -93,6 +96,7 @@ pub(super) fn LineChart(props: &ChartProps) -> Html {
             }
         })
     };
+
     let readout = selected_point.and_then(|(series, at)| layout.plot.read(&chart, series, at));
     let title = chart.title.render(language);
     let hint = tr!(language, "Use the arrow keys to move between data points.");
@@ -106,13 +110,21 @@ pub(super) fn LineChart(props: &ChartProps) -> Html {
             </div>
             <div class="chart-tools">
                 <p class="chart-value meta" role="status">
-                    { readout.map_or_else(|| hint.to_owned(), |it| it.name) }
+                    { readout.map_or_else(|| hint.to_owned(), |reading| reading.name) }
                 </p>
                 { export_button(props.id, layout.shape(None), (*chart).clone(), &app) }
             </div>
             { series_switches(&props.chart, &hidden_groups, language) }
         </figure>
     }
+}
+
+/// The pointer's position relative to the top left corner of `host`.
+fn position_in(host: &NodeRef, event: &PointerEvent) -> Option<Point> {
+    let area = host.cast::<Element>()?.get_bounding_client_rect();
+    let x = f64::from(event.client_x()) - area.left();
+    let y = f64::from(event.client_y()) - area.top();
+    Some(Point::new(x, y))
 }
 
 /// Returns the point to select after a key press. The left and right arrow keys move along a
