@@ -7,8 +7,8 @@ use quorate_scenario::custom::Host;
 use quorate_simulator::Event;
 use web_sys::Element;
 use yew::{
-    Html, NodeRef, Properties, classes, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
+    Html, NodeRef, Properties, UseStateSetter, classes, component, html, use_effect_with,
+    use_node_ref, use_state_eq,
 };
 
 use super::code_pane::line_link;
@@ -35,10 +35,12 @@ struct ConsoleEntry {
     text: String,
 }
 
+/// Shows the console or the tests. It switches to the tests when they start.
 #[component]
 pub(super) fn OutputPanel() -> Html {
     let (sim, workspace) = (use_simulator(), use_workspace());
     let (is_tests_tab, node) = (use_state_eq(|| false), use_state_eq(|| None::<NodeId>));
+
     // A guided lab shows its tests next to the instructions.
     let has_tests = workspace.document().step().is_none();
     let set_shows_tests = is_tests_tab.setter().to_callback();
@@ -50,6 +52,7 @@ pub(super) fn OutputPanel() -> Html {
             }
         }
     });
+
     let tab = |value: bool, label: &'static Phrase<0>| {
         html! {
             <button type="button" class="output-tab"
@@ -59,12 +62,9 @@ pub(super) fn OutputPanel() -> Html {
             </button>
         }
     };
-    let count = sim.session.read(|session| session.world().setup().nodes);
-    let filter = node.filter(|node| node.index() < usize::from(count));
-    let nodes = (0..count).map(|index| (index.to_string(), NodeId::new(index).to_string()));
-    let options = [(String::new(), tr!(sim, "All nodes").to_owned())].into_iter().chain(nodes);
-    let onchange =
-        node.setter().to_callback().reform(|index: String| index.parse().ok().map(NodeId::new));
+    // The cluster may have shrunk since the node was chosen.
+    let node_count = sim.session.read(|session| session.world().setup().nodes);
+    let filter = node.filter(|node| node.index() < usize::from(node_count));
     html! {
         <div class={classes!("output", has_tests.then_some("test-results"))}>
             <div class="output-head flex-row">
@@ -73,9 +73,7 @@ pub(super) fn OutputPanel() -> Html {
                     { tab(true, phrase!("Tests" as code_editor)) }
                 }
                 if !*is_tests_tab {
-                    <Select label={tr!(sim, "Show output from")} {onchange}
-                        options={options.collect::<Vec<_>>()}
-                        value={filter.map(|it| it.index().to_string()).unwrap_or_default()} />
+                    { node_select(&sim, node_count, filter, node.setter()) }
                 }
             </div>
             if *is_tests_tab {
@@ -85,6 +83,22 @@ pub(super) fn OutputPanel() -> Html {
             }
         </div>
     }
+}
+
+/// Chooses whose output is shown. An option's value is a node's index, or empty for all nodes.
+fn node_select(
+    sim: &SimulatorContext,
+    node_count: u16,
+    chosen: Option<NodeId>,
+    choose: UseStateSetter<Option<NodeId>>,
+) -> Html {
+    let mut options = vec![(String::new(), tr!(sim, "All nodes").to_owned())];
+    for index in 0..node_count {
+        options.push((index.to_string(), NodeId::new(index).to_string()));
+    }
+    let value = chosen.map(|node| node.index().to_string()).unwrap_or_default();
+    let onchange = choose.to_callback().reform(|index: String| index.parse().ok().map(NodeId::new));
+    html! { <Select label={tr!(sim, "Show output from")} {options} {value} {onchange} /> }
 }
 
 #[derive(Properties, PartialEq)]
