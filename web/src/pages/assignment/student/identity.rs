@@ -22,41 +22,55 @@ pub(super) struct IdentityProps {
     pub(super) requires_id: bool,
 }
 
+/// The latest edit of the ID field.
+#[derive(PartialEq)]
+struct IdEdit {
+    /// The text in the field.
+    typed: String,
+    /// The ID that was in storage after the edit. The edit is outdated once that ID changes.
+    stored: String,
+}
+
 /// Saves the student ID as it is typed. Asks for confirmation first if changing the ID would
 /// discard saved solutions.
 #[component]
 pub(super) fn Identity(props: &IdentityProps) -> Html {
     let language = use_app().language();
     let Progress { copy, submission, .. } = &*props.progress;
-    // A pair: the ID that was in storage after the last edit, and the text in the ID field.
-    let draft = use_state_eq(|| None::<(String, String)>);
-    let text = draft.as_ref().filter(|(saved, _)| *saved == submission.student_id);
-    let text = text.map_or(&submission.student_id, |(_, text)| text).clone();
-    let set_id = {
-        let (slot, draft) = (props.work.slot(), draft.setter());
-        Callback::from(move |(id, is_confirmed): (String, bool)| {
+    let edit = use_state_eq(|| None::<IdEdit>);
+    let text = match &*edit {
+        Some(edit) if edit.stored == submission.student_id => edit.typed.clone(),
+        _ => submission.student_id.clone(),
+    };
+
+    let set_id = |is_confirmed: bool| {
+        let (slot, edit) = (props.work.slot(), edit.setter());
+        Callback::from(move |typed: String| {
             slot.update(|Progress { copy, submission, .. }| {
-                if is_confirmed || !submission.would_discard_solutions(copy, &id) {
-                    submission.set_student_id(copy, &id);
+                if is_confirmed || !submission.would_discard_solutions(copy, &typed) {
+                    submission.set_student_id(copy, &typed);
                 }
-                draft.set(Some((submission.student_id.clone(), id)));
+                edit.set(Some(IdEdit { typed, stored: submission.student_id.clone() }));
             });
         })
     };
-    let slot = props.work.slot();
-    let set_name = Callback::from(move |name| slot.update(|it| it.submission.name = name));
-    let is_missing = props.requires_id && submission.student_id.is_empty();
+    let type_id = set_id(false);
     let confirm = {
-        let (set_id, text) = (set_id.clone(), text.clone());
-        move || set_id.emit((text.clone(), true))
+        let (confirm_id, text) = (set_id(true), text.clone());
+        move || confirm_id.emit(text.clone())
     };
+    let slot = props.work.slot();
+    let set_name =
+        Callback::from(move |name| slot.update(|progress| progress.submission.name = name));
+
+    let is_missing = props.requires_id && submission.student_id.is_empty();
     html! {
         <section class="sheet surface">
             <div class="field-row">
                 <TextBox id={STUDENT_ID_FIELD} label={tr!(language, "Student ID")}
                     value={text.clone()} limit={TITLE_CHARACTERS_MAX}
                     error={is_missing.then(|| tr!(language, "Enter your student ID first."))}
-                    oninput={set_id.reform(|id| (id, false))} />
+                    oninput={type_id} />
                 <TextBox label={tr!(language, "Name")} value={submission.name.clone()}
                     limit={TITLE_CHARACTERS_MAX} oninput={set_name} autocomplete="name" />
             </div>
@@ -69,7 +83,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
                     )) }
                 </div>
                 <div class="buttons">
-                    { button("", tr!(language, "Keep the previous ID"), move || draft.set(None)) }
+                    { button("", tr!(language, "Keep the previous ID"), move || edit.set(None)) }
                     { button("", tr!(language, "Change the ID"), confirm) }
                 </div>
             } else if copy.has_variants() {
