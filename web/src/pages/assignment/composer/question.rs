@@ -99,38 +99,7 @@ fn preview(question: &Question, text: &str, language: Language) -> Html {
 fn choices(id: &str, question: &Question, key: &AnswerKey, language: Language) -> Html {
     let is_multiple = question.kind == QuestionKind::Multiple;
     let rows = question.choices.iter().enumerate().map(|(index, text)| {
-        let label = |phrase: &'static Phrase<1>| phrase.with([(index + 1).into()]).render(language);
-        let onchange = edit_question(id, move |_, key, _: Event| {
-            let was_correct = key.correct.contains(&index);
-            key.correct.retain(|other| is_multiple && *other != index);
-            key.correct.extend((!is_multiple || !was_correct).then_some(index));
-            key.correct.sort_unstable();
-        });
-        let oninput = edit_question(id, move |question, _, text| {
-            if let Some(choice) = question.choices.get_mut(index) {
-                *choice = text;
-            }
-        });
-        let remove =
-            edit_question(id, move |question, key, ()| remove_choice(question, key, index));
-        let row = html! {
-            <div class="choice-row">
-                <input type={if is_multiple { "checkbox" } else { "radio" }}
-                    name={format!("correct-{id}")}
-                    checked={key.correct.contains(&index)} {onchange}
-                    aria-label={label(phrase!("Choice {number} is correct", number))} />
-                <TextBox
-                    label={label(phrase!("Choice {number}", number))}
-                    placeholder={label(phrase!("Choice {number}", number))}
-                    hides_label=true
-                    value={text.clone()} limit={TEXT_CHARACTERS_MAX} {oninput} />
-                { icon_button(
-                    Icon::Close,
-                    label(phrase!("Remove choice {number}", number)),
-                    move || remove.emit(()),
-                ) }
-            </div>
-        };
+        let row = choice_row(id, question, key, index, language);
         html! { <>{ row }{ preview(question, text, language) }</> }
     });
     let add = edit_question(id, |question, _, ()| question.choices.push(String::new()));
@@ -153,6 +122,53 @@ fn choices(id: &str, question: &Question, key: &AnswerKey, language: Language) -
                 }
             </div>
         </fieldset>
+    }
+}
+
+/// The controls that mark one choice as correct, edit its text and remove it.
+fn choice_row(
+    id: &str,
+    question: &Question,
+    key: &AnswerKey,
+    index: usize,
+    language: Language,
+) -> Html {
+    let is_multiple = question.kind == QuestionKind::Multiple;
+    let onchange = edit_question(id, move |_, key, _: Event| {
+        if !is_multiple {
+            key.correct = vec![index];
+        } else if key.correct.contains(&index) {
+            key.correct.retain(|other| *other != index);
+        } else {
+            key.correct.push(index);
+        }
+        key.correct.sort_unstable();
+    });
+    let oninput = edit_question(id, move |question, _, text| {
+        if let Some(choice) = question.choices.get_mut(index) {
+            *choice = text;
+        }
+    });
+    let remove = edit_question(id, move |question, key, ()| remove_choice(question, key, index));
+
+    let label = |phrase: &'static Phrase<1>| phrase.with([(index + 1).into()]).render(language);
+    html! {
+        <div class="choice-row">
+            <input type={if is_multiple { "checkbox" } else { "radio" }}
+                name={format!("correct-{id}")}
+                checked={key.correct.contains(&index)} {onchange}
+                aria-label={label(phrase!("Choice {number} is correct", number))} />
+            <TextBox
+                label={label(phrase!("Choice {number}", number))}
+                placeholder={label(phrase!("Choice {number}", number))}
+                hides_label=true
+                value={question.choices[index].clone()} limit={TEXT_CHARACTERS_MAX} {oninput} />
+            { icon_button(
+                Icon::Close,
+                label(phrase!("Remove choice {number}", number)),
+                move || remove.emit(()),
+            ) }
+        </div>
     }
 }
 
