@@ -23,23 +23,24 @@ const COLUMN: &str = "initial-value";
 pub(crate) fn EditableTable() -> Html {
     let sim = use_simulator();
     let setup = sim.session.read(|session| session.opened_scenario().setup);
+
+    // The table reports where it drew the column. A row is too low for a touch target, so a touch
+    // screen gets no column.
     let cells = use_state_eq(Vec::new);
     let find_cells = cells.setter().to_callback().reform(move |elements: Vec<Element>| {
-        let cell = |node| {
-            let suffix = format!("/{node}/{COLUMN}");
-            Some(elements.iter().find(|it| it.id.ends_with(&suffix))?.area)
-        };
-        (0..setup.nodes).map(NodeId::new).map(cell).collect::<Option<Vec<_>>>().unwrap_or_default()
+        column_cells(&elements, setup.nodes).unwrap_or_default()
     });
-    // A row is too low for a touch target.
     let is_touch = use_media_query("(width <= 47.5em), (pointer: coarse)");
     let table = use_main_table(&sim, if is_touch { None } else { Some(add_column) }, find_cells);
-    let column = column_input(&setup).filter(|_| !cells.is_empty());
+
+    // Each input appears once: over its column if that was drawn, and otherwise below the table.
+    let column = if cells.is_empty() { None } else { column_input(&setup) };
     let fields = (0..).map(NodeId::new).zip(cells.iter()).filter_map(|(node, &area)| {
         let field = html! { <InitialValueField index={column?} {node} /> };
         Some(html! { <Cell key={node.code()} {area}>{ field }</Cell> })
     });
-    let groups = (0..setup.protocol.initial_values().len()).filter(|it| Some(*it) != column);
+    let groups = (0..setup.protocol.initial_values().len()).filter(|index| Some(*index) != column);
+
     let restart = restart(&sim);
     let set_value = restart.reform(move |change| with_initial_value(setup, change));
     let set_bound = restart.reform(move |change| with_setting(setup, change));
@@ -56,6 +57,15 @@ pub(crate) fn EditableTable() -> Html {
             </div>
         </>
     }
+}
+
+/// The area of each node's cell in the column, or `None` unless every node has one.
+fn column_cells(elements: &[Element], node_count: u16) -> Option<Vec<Area>> {
+    let cell = |node| {
+        let suffix = format!("/{node}/{COLUMN}");
+        Some(elements.iter().find(|element| element.id.ends_with(&suffix))?.area)
+    };
+    (0..node_count).map(NodeId::new).map(cell).collect()
 }
 
 #[derive(Properties, PartialEq)]
