@@ -109,7 +109,10 @@ impl Trace {
     }
 }
 
-/// Returns the events to list, and the number of those left out.
+/// Returns the events to list, and the number of those left out, not counting setup events.
+///
+/// The list has the key events and those that the model checker ordered. A short run also lists
+/// the others. The bug's first effect and the violation are always listed.
 fn select(
     record: &Record,
     bug: Option<u64>,
@@ -117,31 +120,51 @@ fn select(
     search_start: Option<Tick>,
 ) -> (Vec<&Event>, usize) {
     let is_marked = |event: &Event| [bug, violation].contains(&Some(event.number));
-    let is_searched = |event: &Event| search_start.is_some_and(|it| event.timestamp.tick >= it);
+    let is_searched =
+        |event: &Event| search_start.is_some_and(|start| event.timestamp.tick >= start);
+
     let mut events: Vec<_> = record.events.iter().collect();
     events.retain(|event| is_marked(event) || !is_setup(event, is_searched(event)));
     let total = events.len();
+
+    let key = key_events(record, bug, violation);
+    events.retain(|event| {
+        if key.contains(&event.number) {
+            true
+        } else if is_searched(event) {
+            // The model checker fires timers by actions. Others expire because a replay takes time.
+            !matches!(event.kind, EventKind::Fired(_))
+        } else {
+            total <= COMPLETE_LIST_MAX
+        }
+    });
+
+    // A list that is still too long keeps its end.
+    if let Some(first) = events.iter().nth_back(KEY_EVENTS_MAX - 1).map(|event| event.number) {
+        events.retain(|event| event.number >= first || is_marked(event));
+    }
+    let omitted = total - events.len();
+    (events, omitted)
+}
+
+/// The numbers of the events that explain a run: the violation and its latest causes, the bug's
+/// first effect, inputs, changes of role, and events that have a timeline marker.
+fn key_events(record: &Record, bug: Option<u64>, violation: Option<u64>) -> BTreeSet<u64> {
     let causes = successors(violation, |number| Some(record.find(*number)?.cause));
     let mut key: BTreeSet<u64> = causes.take(CAUSES_MAX).chain(bug).collect();
+
     let mut roles = BTreeMap::new();
     for event in &record.events {
-        let role = event.after.and_then(|it| it.summary).map(|it| it.role.id);
-        let changes_role = role.is_some() && roles.insert(event.location, role) != Some(role);
+        let changes_role = match event.after.and_then(|after| after.summary) {
+            Some(summary) => roles.insert(event.location, summary.role.id) != Some(summary.role.id),
+            None => false,
+        };
         let is_input = matches!(event.kind, EventKind::Action(_) | EventKind::ClientTimeout);
         if changes_role || event.has_marker() || is_input {
             key.insert(event.number);
         }
     }
-    events.retain(|event| match &event.kind {
-        _ if key.contains(&event.number) => true,
-        // The model checker fires its timers by actions. Others expire because a replay takes time.
-        EventKind::Fired(_) if is_searched(event) => false,
-        _ => is_searched(event) || total <= COMPLETE_LIST_MAX,
-    });
-    let first = events.iter().nth_back(KEY_EVENTS_MAX - 1).map_or(0, |event| event.number);
-    events.retain(|event| event.number >= first || is_marked(event));
-    let omitted = total - events.len();
-    (events, omitted)
+    key
 }
 
 /// True if the event has no effect, starts the run or only enforces the order of other events.
