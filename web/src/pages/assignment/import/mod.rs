@@ -11,7 +11,8 @@ use quorate_assignment::backup::{
 };
 use quorate_core::{Language, phrase, tr};
 use yew::{
-    Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq,
+    Callback, Html, Properties, UseStateSetter, component, html, use_effect_with, use_memo,
+    use_state, use_state_eq,
 };
 
 use super::gradebook::ChangeList;
@@ -93,40 +94,33 @@ pub(super) fn Import(props: &ImportProps) -> Html {
     let language = use_app().language();
     let choices = use_state(Choices::new);
     let conflicts = plan(&props.file, &choices).conflicts;
-    let shown = Choices::from_iter(conflicts.iter().filter_map(|it| Some((it.id, it.side?))));
+    let decided = conflicts.iter().filter_map(|conflict| Some((conflict.id, conflict.side?)));
+    let shown = Choices::from_iter(decided);
     let is_complete = shown.len() == conflicts.len();
     let is_reminding = use_state_eq(|| false);
-    let confirm = {
-        let (file, ondone, choices) = (props.file.clone(), props.ondone.clone(), choices.setter());
-        move || {
-            let merged = plan(&file, &shown);
-            // Another tab may have written something that the dialog has not shown yet.
-            if merged.conflicts.iter().all(|conflict| shown.contains_key(&conflict.id)) {
-                ondone.emit(apply(&file, merged));
-            } else {
-                choices.set(shown.clone());
-            }
-        }
-    };
+    let import = import_as_shown(props, shown, choices.setter());
+
+    // Without conflicts, there is nothing to ask.
     use_effect_with(conflicts.is_empty(), {
-        let confirm = confirm.clone();
+        let import = import.clone();
         move |is_settled| {
             if *is_settled {
-                confirm();
+                import.emit(());
             }
         }
     });
     if conflicts.is_empty() {
         return Html::default();
     }
+
     let choose = Callback::from(move |(id, side)| {
         let mut changed = (*choices).clone();
         changed.insert(id, side);
         choices.set(changed);
     });
-    let cancel = props.oncancel.clone();
     let remind = is_reminding.setter();
-    let confirm = move || if is_complete { confirm() } else { remind.set(true) };
+    let confirm = move || if is_complete { import.emit(()) } else { remind.set(true) };
+    let cancel = props.oncancel.clone();
     html! {
         <Dialog title={tr!(language, "Choose what to keep")} onclose={props.oncancel.clone()}>
             <p>
@@ -146,6 +140,24 @@ pub(super) fn Import(props: &ImportProps) -> Html {
             </div>
         </Dialog>
     }
+}
+
+/// Returns a callback that imports the file with the choices that the dialog shows. If another tab
+/// has caused a conflict that the dialog has not shown yet, it updates the dialog instead.
+fn import_as_shown(
+    props: &ImportProps,
+    shown: Choices,
+    choices: UseStateSetter<Choices>,
+) -> Callback<()> {
+    let (file, ondone) = (props.file.clone(), props.ondone.clone());
+    Callback::from(move |()| {
+        let merged = plan(&file, &shown);
+        if merged.conflicts.iter().all(|conflict| shown.contains_key(&conflict.id)) {
+            ondone.emit(apply(&file, merged));
+        } else {
+            choices.set(shown.clone());
+        }
+    })
 }
 
 fn is_merged(key: &str) -> bool {
