@@ -8,7 +8,7 @@ use quorate_core::text::format_duration;
 use quorate_core::{Language, Phrase, ProtocolSource, phrase, text, tr};
 use quorate_lesson::Assignment;
 use yew::platform::spawn_local;
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, Properties, component, hook, html};
 use yew::{use_effect_with, use_memo, use_state, use_state_eq};
 
 use super::inputs::Sources;
@@ -50,44 +50,61 @@ pub(super) struct ByLinkProps {
 pub(super) fn ByLink(ByLinkProps { sources, reference }: &ByLinkProps) -> Html {
     let language = use_app().language();
     let lists = use_memo(sources.clone(), |sources| lists(sources));
-    let (chosen, filter) = (use_state_eq(|| usize::MAX), use_state_eq(|| None));
-    let index = (*chosen).min(lists.len().saturating_sub(1));
+    let chosen = use_state_eq(|| None::<usize>);
+    let filter = use_state_eq(|| None);
+
+    // The last list is shown until the user chooses one, and again if that one no longer exists.
+    let last = lists.len().saturating_sub(1);
+    let index = chosen.unwrap_or(last).min(last);
     let list = lists.get(index).map(|(_, list)| list.clone());
-    let state = use_state(|| GradingState::Running((0, 0)));
-    let set_state = state.setter().to_callback();
-    use_effect_with((list, reference.clone(), language), |(list, reference, language)| {
-        let (slicer, cancel) = TimeSlicer::new();
-        if let Some(list) = list {
-            spawn_local(grade(list.clone(), reference.clone(), *language, slicer, set_state));
-        }
-        cancel
-    });
+    let state = use_grading(list, reference.clone(), language);
     if lists.is_empty() {
         return Html::default();
     }
+
     let options = lists.iter().enumerate().map(|(index, (name, _))| {
         let name = if name.is_empty() { tr!(language, "Pasted text") } else { name };
         (index.to_string(), name.to_owned())
     });
-    let onchange = chosen.setter().to_callback().reform(|it: String| it.parse().unwrap_or(0));
+    let choose = chosen.setter().to_callback();
+    let onchange = choose.reform(|value: String| Some(value.parse().unwrap_or(0)));
     html! {
         <section class="gradebook-results">
             if lists.len() > 1 {
                 <SelectField label={tr!(language, "Submissions")} value={index.to_string()}
                     options={options.collect::<Vec<_>>()} {onchange} />
             }
-            if let GradingState::Done(report) = &*state {
+            if let GradingState::Done(report) = &state {
                 { summary(report, language) }
                 { filters(report, *filter, &filter.setter().to_callback(), language) }
                 { table(report, *filter, language) }
                 if let Some(description) = report.describe() {
                     <p class="note">{ description }</p>
                 }
-            } else if let GradingState::Running((done, all)) = *state {
+            } else if let GradingState::Running((done, all)) = state {
                 { progress(&text!("Grading: {done} of {all}").render(language), (done, all)) }
             }
         </section>
     }
+}
+
+/// Grades `list` in the background. A change of any argument cancels that and starts again.
+#[hook]
+fn use_grading(
+    list: Option<Rc<FileContent>>,
+    reference: Option<Assignment>,
+    language: Language,
+) -> GradingState {
+    let state = use_state(|| GradingState::Running((0, 0)));
+    let set_state = state.setter().to_callback();
+    use_effect_with((list, reference, language), |(list, reference, language)| {
+        let (slicer, cancel) = TimeSlicer::new();
+        if let Some(list) = list {
+            spawn_local(grade(list.clone(), reference.clone(), *language, slicer, set_state));
+        }
+        cancel
+    });
+    (*state).clone()
 }
 
 /// Returns the files that have links, by name. All pasted text is one list, without a name.
