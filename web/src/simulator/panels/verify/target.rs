@@ -107,23 +107,8 @@ pub(super) fn target_field(
 ) -> Html {
     let (meta, enabled) = run.read(|session| (session.meta(), session.bugs()));
     let is_model = sim.app.panel == Panel::ModelChecker;
-    let enabled = meta.bugs.iter().enumerate().filter(|(index, _)| enabled.contains(*index));
-    let ids = enabled.map(|(_, bug)| bug.id).collect::<Vec<_>>().join(", ");
-    let current = if ids.is_empty() {
-        tr!(sim, "current settings, no bug enabled").to_owned()
-    } else {
-        tr!(sim, "current settings and bugs ({ids})")
-    };
-    let mut options = vec![(CURRENT.to_owned(), current)];
-    if is_model {
-        options
-            .push((FROM_NOW.to_owned(), tr!(sim, "this run, from the current moment").to_owned()));
-    }
-    options.push((String::new(), tr!(sim, "default settings, no bug enabled").to_owned()));
-    options.extend(meta.bugs.iter().map(|bug| {
-        let breaks = bug.breaks.join(", ");
-        (bug.id.to_owned(), tr!(sim, "bug {bug} (violates {breaks})", bug = bug.id))
-    }));
+    let options = target_options(sim, meta, enabled, is_model);
+
     let (value, bug) = match **target {
         Target::FromNow if is_model => (FROM_NOW, None),
         Target::Current | Target::FromNow => (CURRENT, None),
@@ -138,6 +123,7 @@ pub(super) fn target_field(
             name = meta.parameters.get(index)?.label
         ))
     });
+
     let target = target.setter();
     let onchange = Callback::from(move |value: String| {
         target.set(match &*value {
@@ -157,4 +143,33 @@ pub(super) fn target_field(
             }
         </>
     }
+}
+
+/// The value and label of each target. Only the model checker can start from the current moment.
+fn target_options(
+    sim: &SimulatorContext,
+    meta: &'static Meta,
+    enabled: Bugs,
+    is_model: bool,
+) -> Vec<(String, String)> {
+    let enabled = meta.bugs.iter().enumerate().filter(|(index, _)| enabled.contains(*index));
+    let ids = enabled.map(|(_, bug)| bug.id).collect::<Vec<_>>().join(", ");
+    let current = if ids.is_empty() {
+        tr!(sim, "current settings, no bug enabled").to_owned()
+    } else {
+        tr!(sim, "current settings and bugs ({ids})")
+    };
+
+    let mut options = vec![(CURRENT.to_owned(), current)];
+    if is_model {
+        let label = tr!(sim, "this run, from the current moment");
+        options.push((FROM_NOW.to_owned(), label.to_owned()));
+    }
+    options.push((String::new(), tr!(sim, "default settings, no bug enabled").to_owned()));
+    for bug in meta.bugs {
+        let breaks = bug.breaks.join(", ");
+        let label = tr!(sim, "bug {bug} (violates {breaks})", bug = bug.id);
+        options.push((bug.id.to_owned(), label));
+    }
+    options
 }
