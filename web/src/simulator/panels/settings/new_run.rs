@@ -101,25 +101,14 @@ pub(crate) fn NewRunForm() -> Html {
     let handle = use_draft::<Draft>("new run".to_owned());
     let draft = handle.get();
     let has_protocol = use_needs(draft.protocol.map(Needs::protocol));
-    let (current, action_count, scenario) = sim.session.read(|session| {
-        let action_count = session.timeline().branch().actions().len();
-        (*session.world().setup(), action_count, draft.scenario(session))
-    });
+
+    let current = sim.session.read(|session| *session.world().setup());
+    let scenario = sim.session.read(|session| draft.scenario(session));
     let setup = draft.setup(&current);
-    let can_replay = action_count > 0 && draft.protocol.is_none();
-    let replays_actions = can_replay && !draft.discards_actions;
-    let count = if replays_actions { scenario.actions.len() } else { action_count };
-    let repeat = text!("Replay existing actions ({count})").render(sim.language());
     let set_initial_value = handle.edit(move |draft, change| {
         let setup = with_initial_value(draft.setup(&current), change);
         draft.initial_values = Some(setup.parameters.initial);
     });
-    let error = scenario.validation_error();
-    let is_pending = error.is_none() && !draft.is_empty();
-    let onsubmit = {
-        let (sim, draft) = (sim.clone(), handle.clone());
-        Callback::from(move |()| start_run(&sim, &draft))
-    };
     html! {
         <section class="part">
             <h3>
@@ -137,30 +126,51 @@ pub(crate) fn NewRunForm() -> Html {
                     { timer_accuracy(&sim, &setup, &handle) }
                     { seed(&sim, &setup, &handle) }
                     { manual_delivery(&sim, &scenario.setup, &handle) }
-                    <div class="new-run-footer wrap-row">
-                        // This stays in view, so that replayed faults are no surprise.
-                        if can_replay {
-                            <Switch label={repeat} on={replays_actions}
-                                onchange={handle.edit(|it, on: bool| it.discards_actions = !on)} />
-                        }
-                        if let Some(error) = error {
-                            <p class="note is-error" role="alert">
-                                { tr!(sim, "Settings not applied. The run requires ") }
-                                { error.render(sim.language()) }
-                            </p>
-                        }
-                        <SubmitButton class="button is-primary" {onsubmit}>
-                            { tr!(sim, "Start new run") }
-                        </SubmitButton>
-                        if is_pending {
-                            <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
-                        }
-                    </div>
+                    { footer(&sim, &scenario, &handle) }
                 } else {
                     { loading_text(sim.language()) }
                 }
             </form>
         </section>
+    }
+}
+
+/// The start button, with the choice to replay actions and the reason why settings do not apply.
+fn footer(sim: &SimulatorContext, scenario: &Scenario, handle: &DraftHandle<Draft>) -> Html {
+    // The current run's actions can be replayed only with its protocol.
+    let draft = handle.get();
+    let action_count = sim.session.read(|session| session.timeline().branch().actions().len());
+    let can_replay = action_count > 0 && draft.protocol.is_none();
+    let replays_actions = !draft.discards_actions;
+    let count = if replays_actions { scenario.actions.len() } else { action_count };
+
+    let error = scenario.validation_error();
+    let is_pending = error.is_none() && !draft.is_empty();
+    let onsubmit = {
+        let (sim, handle) = (sim.clone(), handle.clone());
+        Callback::from(move |()| start_run(&sim, &handle))
+    };
+    html! {
+        <div class="new-run-footer wrap-row">
+            // This stays in view, so that replayed faults are no surprise.
+            if can_replay {
+                <Switch label={text!("Replay existing actions ({count})").render(sim.language())}
+                    on={replays_actions}
+                    onchange={handle.edit(|draft, on: bool| draft.discards_actions = !on)} />
+            }
+            if let Some(error) = error {
+                <p class="note is-error" role="alert">
+                    { tr!(sim, "Settings not applied. The run requires ") }
+                    { error.render(sim.language()) }
+                </p>
+            }
+            <SubmitButton class="button is-primary" {onsubmit}>
+                { tr!(sim, "Start new run") }
+            </SubmitButton>
+            if is_pending {
+                <p class="note is-warning">{ tr!(sim, "Changes not applied") }</p>
+            }
+        </div>
     }
 }
 
