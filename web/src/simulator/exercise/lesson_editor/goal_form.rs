@@ -12,6 +12,8 @@ use crate::widgets::{NumberField, SelectField, Switch, TextBox};
 
 /// The maximum number of each client's recent operations for which goals are suggested.
 const OPERATIONS_MAX: usize = 3;
+/// The number of nodes in suggested goals, until the condition has a number of its own.
+const DEFAULT_NODE_COUNT: u64 = 2;
 /// An extra operation that is always suggested. It lets the instructor set a goal that requires the
 /// student to send a new request.
 const NEW_OPERATION: Operation = Operation::Set { key: Key::X, value: 8 };
@@ -24,15 +26,12 @@ pub(super) fn goal_form(
     onchange: &Callback<GoalTask>,
 ) -> Html {
     let nodes = sim.session.read(|session| u64::from(session.world().setup().nodes));
+    // A condition may start with a number of nodes, as in `2 leader`. That gets a field of its own.
     let (first, rest) = goal.condition.split_once(' ').unwrap_or_default();
-    let (count, rest) = (first.parse::<u64>().ok(), rest.to_owned());
-    let node_count = count.unwrap_or(2).min(nodes);
-    let mut options =
-        sim.session.read(|session| suggestions(session.world(), node_count, sim.language()));
-    if options.iter().all(|(condition, _)| *condition != goal.condition) {
-        let label = if goal.condition.is_empty() { tr!(sim, "Choose…") } else { &goal.condition };
-        options.insert(0, (goal.condition.clone(), label.to_owned()));
-    }
+    let count = first.parse::<u64>().ok();
+    let rest = rest.to_owned();
+    let options = condition_options(sim, goal, count.unwrap_or(DEFAULT_NODE_COUNT).min(nodes));
+
     let set_condition = edit(goal, onchange, |goal, condition| {
         // The labels and the length of the shortest known solution belong to the previous
         // condition, so reset them.
@@ -47,6 +46,7 @@ pub(super) fn goal_form(
         let on = goal.limits.allowed_kinds.contains(kind);
         html! { <Switch label={sim.tr(kind.label())} {on} {onchange} /> }
     });
+
     html! {
         <>
             <SelectField label={tr!(sim, "Solved when")} {options}
@@ -74,6 +74,21 @@ pub(super) fn goal_form(
     }
 }
 
+/// The suggested conditions, after the goal's own condition if that is not among them.
+fn condition_options(
+    sim: &SimulatorContext,
+    goal: &GoalTask,
+    node_count: u64,
+) -> Vec<(String, String)> {
+    let mut options =
+        sim.session.read(|session| suggestions(session.world(), node_count, sim.language()));
+    if options.iter().all(|(condition, _)| *condition != goal.condition) {
+        let label = if goal.condition.is_empty() { tr!(sim, "Choose…") } else { &goal.condition };
+        options.insert(0, (goal.condition.clone(), label.to_owned()));
+    }
+    options
+}
+
 /// Returns the goal conditions available in this run, with their labels. If a condition already
 /// holds, a note is appended to its label.
 fn suggestions(world: &World, count: u64, language: Language) -> Vec<(String, String)> {
@@ -81,30 +96,46 @@ fn suggestions(world: &World, count: u64, language: Language) -> Vec<(String, St
     if setup.nodes > NODES_MAX {
         return Vec::new();
     }
+
+    let mut suggestions: Vec<(String, String)> = Vec::new();
+    for condition in candidate_conditions(world, count) {
+        if suggestions.iter().any(|(existing, _)| *existing == condition) {
+            continue;
+        }
+        let Ok(goal) = Goal::parse(&condition, setup) else { continue };
+        let mut label = goal.labels(setup, language).concat();
+        let mut monitor = goal.monitor();
+        monitor.observe_state(world);
+        if monitor.reached().is_some() {
+            label.push_str(tr!(language, " (already true)"));
+        }
+        suggestions.push((condition, label));
+    }
+    suggestions
+}
+
+/// A condition for each role, recent operation, property and rule. Some may be repeated, or invalid
+/// for this protocol. Those about roles and operations require `count` nodes.
+fn candidate_conditions(world: &World, count: u64) -> Vec<String> {
+    let setup = world.setup();
     let meta = setup.protocol.meta();
-    let roles = meta.roles.iter().map(|role| format!("{count} {}", role.id));
-    let recent_operations =
-        world.clients().iter().flat_map(|it| it.operations().iter().rev().take(OPERATIONS_MAX));
-    let operations = recent_operations
-        .map(|it| it.command.operation)
-        .chain((setup.clients > 0).then_some(NEW_OPERATION));
-    let log_conditions = operations
-        .flat_map(|it| [format!("{count} have {it}"), format!("{count} have committed {it}")]);
-    let properties =
-        setup.protocol.properties().iter().map(|property| match property.expectation {
+    let mut conditions =
+        Vec::from_iter(meta.roles.iter().map(|role| format!("{count} {}", role.id)));
+
+    let clients = world.clients().iter();
+    let recent = clients.flat_map(|client| client.operations().iter().rev().take(OPERATIONS_MAX));
+    let new_operation = if setup.clients > 0 { Some(NEW_OPERATION) } else { None };
+    for operation in recent.map(|record| record.command.operation).chain(new_operation) {
+        conditions.push(format!("{count} have {operation}"));
+        conditions.push(format!("{count} have committed {operation}"));
+    }
+
+    for property in setup.protocol.properties() {
+        conditions.push(match property.expectation {
             PropertyKind::Sometimes => format!("reached {}", property.id),
             _ => format!("violated {}", property.id),
         });
-    let rules = meta.rules.iter().map(|rule| rule.id.to_owned());
-    let mut suggestions: Vec<(String, String)> = Vec::new();
-    for condition in roles.chain(log_conditions).chain(properties).chain(rules) {
-        let Ok(goal) = Goal::parse(&condition, setup) else { continue };
-        let mut monitor = goal.monitor();
-        monitor.observe_state(world);
-        let label_suffix = monitor.reached().map_or("", |_| tr!(language, " (already true)"));
-        if suggestions.iter().all(|(existing, _)| *existing != condition) {
-            suggestions.push((condition, goal.labels(setup, language).concat() + label_suffix));
-        }
     }
-    suggestions
+    conditions.extend(meta.rules.iter().map(|rule| rule.id.to_owned()));
+    conditions
 }
