@@ -47,19 +47,8 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
     let source = app.source()?;
     let opened = open(&source).await;
     let session = opened.session.clone();
-    // Only the first run obeys `start`, so that a run that the host page loads opens as usual.
-    let is_plain_run = !app.shows_home() && session.mode() == Mode::FreePlay;
-    if let Some(start) = app.presentation.start.filter(|_| is_plain_run) {
-        session.drive(|player| player.start_at(start));
-    }
-    app.apply(AppAction::Opened(session.mode()));
-    opened.start(&app);
-    PREVIEW_RUN.set(Some((source, opened)));
-    for _ in 0..SEEK_SLICES_MAX {
-        if session.player(Player::is_seeking) {
-            session.drive(Player::continue_seek);
-        }
-    }
+    start_run(&mut app, source, opened);
+
     if app.presentation.is_figure() {
         UiChunk::Controls.prefetch();
         return None;
@@ -76,26 +65,56 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
         let logo = markup.map(|markup| markup.logo.outer_html()).unwrap_or_default();
         body().set_inner_html(&layout(&app, &session, &logo));
     }
-    // A lesson that needs its diagrams has a placeholder instead.
+    let renderer = draw_cluster(&app, &session)?;
+    play(session, renderer)
+}
+
+/// Moves the run to its initial position, and stores it for the simulator page.
+fn start_run(app: &mut AppState, source: Source, opened: OpenedSession) {
+    let session = opened.session.clone();
+    // Only the first run obeys `start`, so that a run that the host page loads opens as usual.
+    let is_plain_run = !app.shows_home() && session.mode() == Mode::FreePlay;
+    if is_plain_run && let Some(start) = app.presentation.start {
+        session.drive(|player| player.start_at(start));
+    }
+    app.apply(AppAction::Opened(session.mode()));
+    opened.start(app);
+    PREVIEW_RUN.set(Some((source, opened)));
+
+    for _ in 0..SEEK_SLICES_MAX {
+        if session.player(Player::is_seeking) {
+            session.drive(Player::continue_seek);
+        }
+    }
+}
+
+/// Draws the cluster into the skeleton. Returns `None` if the skeleton has no cluster view: a
+/// lesson that needs its diagrams has a placeholder instead.
+fn draw_cluster(app: &AppState, session: &SessionHandle) -> Option<ClusterRenderer> {
     let host = body().query_selector(".stage").ok()??;
     let size = (host.client_width() as u32, host.client_height() as u32);
     let renderer = ClusterRenderer::new(Side::First);
     renderer.with_svg(|svg| host.append_child(svg.element()))?.ok()?;
     let view = if app.shows_home() {
-        demo::view_options(&app, size)
+        demo::view_options(app, size)
     } else {
-        view_options(&app, &session, size)
+        view_options(app, session, size)
     };
-    renderer.show(&view, &session);
+    renderer.show(&view, session);
+    Some(renderer)
+}
 
-    let is_playing = session.player(Player::is_playing);
-    let on_frame = move |ms| {
+/// Advances and redraws the run in every frame, unless it is paused.
+fn play(session: SessionHandle, renderer: ClusterRenderer) -> Option<AnimationFrames> {
+    if !session.player(Player::is_playing) {
+        return None;
+    }
+    Some(AnimationFrames::start(Callback::from(move |ms| {
         let frame = session.drive(|player| player.advance_unguided(ms, &frame_budget()));
         if frame.change != Change::Nothing {
             session.read(|session| renderer.draw(session));
         }
-    };
-    is_playing.then(|| AnimationFrames::start(Callback::from(on_frame)))
+    })))
 }
 
 fn needs_full_ui(session: &SessionHandle) -> bool {
