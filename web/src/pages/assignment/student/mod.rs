@@ -99,20 +99,25 @@ fn Overview(props: &WorkProps) -> Html {
     let language = use_app().language();
     let (work, Progress { copy, submission, .. }) = (&props.work, &*props.progress);
     use_title(&copy.title);
-    use_effect_with((), |()| OPENED_ITEM.take().map_or((), |it| browser::focus(&item::id(it))));
+    use_effect_with((), |()| {
+        if let Some(opened) = OPENED_ITEM.take() {
+            browser::focus(&item::id(opened));
+        }
+    });
     let (is_submitting, requires_id) = (use_state_eq(|| false), use_state_eq(|| false));
     let tasks = match use_tasks(work, &props.progress, language) {
         Some(Ok(tasks)) => tasks,
         Some(Err(error)) => return alert(Some(error.render(language))),
         None => return html! { <p>{ tr!(language, "Loading…") }</p> },
     };
+
     let require_id = requires_id.setter().to_callback().reform(|()| {
         browser::focus(identity::STUDENT_ID_FIELD);
         true
     });
     let items = tasks.iter().enumerate().map(|(index, task)| {
         let answer = submission.answers.get(&task.id).cloned().unwrap_or_default();
-        let previous = tasks[..index].last().map(|it| it.section.as_str());
+        let previous = tasks[..index].last().map(|previous| previous.section.as_str());
         html! {
             <ItemCard key={task.id.clone()} work={work.clone()} {index} task={task.clone()} {answer}
                 has_changed={props.progress.changed_items.contains(&task.id)}
@@ -120,18 +125,9 @@ fn Overview(props: &WorkProps) -> Html {
                 require_id={require_id.clone()} />
         }
     });
+
     let set_submitting = is_submitting.setter().to_callback();
-    let finish = {
-        let (work, require_id, set_submitting) =
-            (work.clone(), require_id.clone(), set_submitting.clone());
-        Callback::from(move |()| match work.slot().get() {
-            Some(progress) if progress.submission.student_id.is_empty() => require_id.emit(()),
-            _ => {
-                work.slot().update(|it| it.prepare_submission(js_sys::Date::now() as u64));
-                set_submitting.emit(true);
-            }
-        })
-    };
+    let finish = start_submission(work.clone(), require_id.clone(), set_submitting.clone());
     html! {
         <>
             { heading(work, copy, language) }
@@ -149,6 +145,22 @@ fn Overview(props: &WorkProps) -> Html {
             }
         </>
     }
+}
+
+/// Returns a callback that prepares the submission and opens its dialog. If the student ID is
+/// missing, it asks for that instead.
+fn start_submission(
+    work: SavedWork,
+    require_id: Callback<()>,
+    set_submitting: Callback<bool>,
+) -> Callback<()> {
+    Callback::from(move |()| {
+        if work.slot().get().is_some_and(|progress| progress.submission.student_id.is_empty()) {
+            return require_id.emit(());
+        }
+        work.slot().update(|progress| progress.prepare_submission(js_sys::Date::now() as u64));
+        set_submitting.emit(true);
+    })
 }
 
 /// Returns the student's tasks, or `None` while they are loading. Also keeps labs and lessons up
