@@ -120,36 +120,50 @@ fn test_list(workspace: &Workspace, step: Step, language: Language) -> Html {
         let list = if is_earlier && !is_first_failure { &mut earlier_rows } else { &mut rows };
         list.push(row(workspace, test, result, is_first_failure, language));
     }
-    let total = earlier_statuses.len();
-    let passed = earlier_statuses.iter().filter(|it| **it == TestStatus::Passed).count();
-    let (class, symbol) = if earlier_statuses.contains(&TestStatus::Failed) {
+
+    html! {
+        <ul>
+            <>{ for rows }</>
+            if !earlier_rows.is_empty() {
+                { earlier_tests(earlier_rows, &earlier_statuses, report.is_some(), language) }
+            }
+        </ul>
+    }
+}
+
+/// The collapsed row. `statuses` also covers a first failure that is listed outside this row.
+fn earlier_tests(
+    rows: Vec<Html>,
+    statuses: &[TestStatus],
+    has_report: bool,
+    language: Language,
+) -> Html {
+    let total = statuses.len();
+    let passed = statuses.iter().filter(|status| **status == TestStatus::Passed).count();
+    let (class, symbol) = if statuses.contains(&TestStatus::Failed) {
         ("is-pending", Some(Icon::Warning))
     } else if passed == total {
         ("is-passed", Some(Icon::Check))
     } else {
         ("is-pending", None)
     };
-    let count = match report {
-        Some(_) => text!("{count} of {total} passed", count = passed),
-        None => text!("{count} test" | "{count} tests", count = total),
+    let count = if has_report {
+        text!("{count} of {total} passed", count = passed)
+    } else {
+        text!("{count} test" | "{count} tests", count = total)
     };
     html! {
-        <ul>
-            <>{ for rows }</>
-            if !earlier_rows.is_empty() {
-                <li class={classes!("step-test", "earlier-tests", class)}>
-                    <details>
-                        <summary class="step-test-row flex-row">
-                            <span class="step-test-mark round-badge">{ symbol.map(icon) }</span>
-                            <span>{ tr!(language, "Earlier steps") }</span>
-                            <small>{ count.render(language) }</small>
-                            { icon(Icon::ChevronDown) }
-                        </summary>
-                        <ul>{ for earlier_rows }</ul>
-                    </details>
-                </li>
-            }
-        </ul>
+        <li class={classes!("step-test", "earlier-tests", class)}>
+            <details>
+                <summary class="step-test-row flex-row">
+                    <span class="step-test-mark round-badge">{ symbol.map(icon) }</span>
+                    <span>{ tr!(language, "Earlier steps") }</span>
+                    <small>{ count.render(language) }</small>
+                    { icon(Icon::ChevronDown) }
+                </summary>
+                <ul>{ for rows }</ul>
+            </details>
+        </li>
     }
 }
 
