@@ -58,8 +58,11 @@ pub(super) fn Composer() -> Html {
     use_title(tr!(language, "Create an assignment"));
     let draft = draft::get();
     sharing::track(&draft);
-    let (modal, expanded) = (use_state_eq(|| None::<Modal>), use_state_eq(|| None::<String>));
-    let (shows_errors, focus) = (use_state_eq(|| false), use_focus());
+    let modal = use_state_eq(|| None::<Modal>);
+    let expanded = use_state_eq(|| None::<String>);
+    let shows_errors = use_state_eq(|| false);
+    let focus = use_focus();
+
     let set_modal = modal.setter().to_callback();
     let set_expanded = expanded.setter().to_callback();
     let expand = {
@@ -70,6 +73,7 @@ pub(super) fn Composer() -> Html {
         })
     };
     let add = expand.reform(draft::add);
+
     // Opens the dialog if the assignment is valid. Otherwise, shows the first error.
     let open_if_valid = {
         let (set_modal, shows_errors, focus) =
@@ -78,27 +82,20 @@ pub(super) fn Composer() -> Html {
             let draft = draft::get();
             let errors = draft.check(&CATALOG);
             shows_errors.set(!errors.is_empty());
-            match errors.first().map(|error| draft.items.get(error.item?)) {
-                None => set_modal.emit(Some(modal)),
-                Some(Some(item)) => expand.emit(item.id.clone()),
-                Some(None) => focus.emit(TITLE_FIELD.to_owned()),
+            let Some(error) = errors.first() else { return set_modal.emit(Some(modal)) };
+            match error.item.and_then(|index| draft.items.get(index)) {
+                Some(item) => expand.emit(item.id.clone()),
+                None => focus.emit(TITLE_FIELD.to_owned()),
             }
         })
     };
-    let error = shows_errors.then(|| draft.check(&CATALOG).into_iter().next()).flatten();
-    let onclose = set_modal.reform(|()| None);
-    let dialog = modal.map(|modal| match modal {
-        Modal::Picker => html! { <Picker draft={draft.clone()} {onclose} /> },
-        Modal::CustomItem => html! { <CustomItemDialog onadd={add.clone()} {onclose} /> },
-        Modal::Preview => html! { <PreviewDialog draft={draft.clone()} {onclose} /> },
-        Modal::HandOut => html! { <HandOutDialog draft={draft.clone()} {onclose} /> },
-    });
+
+    let error = if *shows_errors { draft.check(&CATALOG).into_iter().next() } else { None };
+    let dialog = modal.map(|modal| modal_dialog(modal, &draft, &add, set_modal.reform(|()| None)));
+    let file_buttons = html! { <FileButtons onadd={add.clone()} /> };
     html! {
         <>
-            { page_head(phrase!("Create an assignment"), html! {
-                <FileButtons onadd={add.clone()} />
-            },
-                language) }
+            { page_head(phrase!("Create an assignment"), file_buttons, language) }
             <div class="assignment-columns">
                 <div>
                     { alert(error.map(|error| error.render(language))) }
@@ -117,6 +114,20 @@ pub(super) fn Composer() -> Html {
                 { dialog }
             }
         </>
+    }
+}
+
+fn modal_dialog(
+    modal: Modal,
+    draft: &Rc<Assignment>,
+    add: &Callback<Content>,
+    onclose: Callback<()>,
+) -> Html {
+    match modal {
+        Modal::Picker => html! { <Picker draft={draft.clone()} {onclose} /> },
+        Modal::CustomItem => html! { <CustomItemDialog onadd={add.clone()} {onclose} /> },
+        Modal::Preview => html! { <PreviewDialog draft={draft.clone()} {onclose} /> },
+        Modal::HandOut => html! { <HandOutDialog draft={draft.clone()} {onclose} /> },
     }
 }
 
