@@ -7,6 +7,8 @@ use super::settings::Settings;
 use super::{FastPaxos, Monitor, Quorums, Round, Tally};
 use crate::basic::message::short_label;
 
+/// `nodes` can decide if they are a classic quorum and include a coordinator. Without a
+/// coordinator, only a fast round that is already open may still choose a value.
 pub(super) fn status(
     monitor: &Monitor,
     cluster: &Cluster<'_, FastPaxos>,
@@ -19,17 +21,7 @@ pub(super) fn status(
     let is_coordinator =
         |node: &NodeId| node.index() < Settings::of(cluster.parameters_of(*node)).coordinators;
 
-    // The acceptors that may still vote for a client's value, and the round in which they would.
-    let unvoted = |state: &FastPaxos| {
-        let (round, disk) = (state.acceptor.open_round?.round, cluster.durable(state.me)?);
-        let has_voted = disk.last_vote.is_some_and(|vote| vote.round >= round);
-        (!has_voted && disk.promised <= Some(round)).then_some(round)
-    };
-    let has_open_round = states().filter_map(unvoted).any(|round| {
-        let tallies = monitor.votes.for_round(round).into_iter().flat_map(Tally::iter);
-        let votes = tallies.map(|(_, voters)| voters.len()).max().unwrap_or(0);
-        votes + states().filter(|it| unvoted(it) == Some(round)).count() >= quorums.fast.into()
-    });
+    let has_open_round = has_open_round(monitor, cluster, nodes, quorums.fast.into());
     let coordinate = if nodes.iter().any(|node| is_coordinator(&node)) {
         Ability::Able
     } else if has_open_round {
@@ -37,16 +29,46 @@ pub(super) fn status(
     } else {
         Ability::Unable(Shortfall::Coordinator(cluster.nodes().filter(is_coordinator).collect()))
     };
+
     let lowest = Round { number: 0, is_fast: false };
+    let learners = states().filter(|state| state.learner.learned().is_some());
     DecisionStatus {
         chosen: monitor.decided_values.first().map(|value| short_label(&value.operation)),
-        learners: states().filter(|it| it.learner.learned().is_some()).map(|it| it.me).collect(),
+        learners: learners.map(|state| state.me).collect(),
         decide: quorum.ability().and(coordinate),
         has_votes: monitor.votes.proposals_from(lowest).next().is_some(),
-        is_proposing: states().any(|it| {
-            let has_value = it.acceptor.first_proposal().is_some();
-            is_coordinator(&it.me) && has_value && it.learner.learned().is_none()
+        is_proposing: states().any(|state| {
+            let has_value = state.acceptor.first_proposal().is_some();
+            is_coordinator(&state.me) && has_value && state.learner.learned().is_none()
         }),
         has_open_round,
     }
+}
+
+/// True if a fast round can still choose a value: the votes for its leading value, plus the
+/// acceptors among `nodes` that may still vote in it, make a fast quorum.
+fn has_open_round(
+    monitor: &Monitor,
+    cluster: &Cluster<'_, FastPaxos>,
+    nodes: NodeSet,
+    fast_quorum: usize,
+) -> bool {
+    let unvoted_rounds = || nodes.iter().filter_map(|node| unvoted_round(cluster, node));
+    unvoted_rounds().any(|round| {
+        let tallies = monitor.votes.for_round(round).into_iter().flat_map(Tally::iter);
+        let leading_votes = tallies.map(|(_, voters)| voters.len()).max().unwrap_or(0);
+        let remaining_votes = unvoted_rounds().filter(|other| *other == round).count();
+        leading_votes + remaining_votes >= fast_quorum
+    })
+}
+
+/// The fast round in which a running acceptor may still vote for a client's value.
+fn unvoted_round(cluster: &Cluster<'_, FastPaxos>, node: NodeId) -> Option<Round> {
+    let state = cluster.volatile(node)?;
+    let round = state.acceptor.open_round?.round;
+    let disk = cluster.durable(state.me)?;
+
+    let has_voted = disk.last_vote.is_some_and(|vote| vote.round >= round);
+    let is_preempted = disk.promised > Some(round);
+    if has_voted || is_preempted { None } else { Some(round) }
 }
