@@ -9,6 +9,7 @@ use crate::{Configuration, Disk, Monitor, Raft};
 
 type Server<'a> = (NodeId, &'a Raft, &'a Disk);
 
+/// What `nodes` can do without the other servers. `None` if none of them is running.
 pub(crate) fn status(
     monitor: &Monitor,
     cluster: &Cluster<'_, Raft>,
@@ -16,25 +17,22 @@ pub(crate) fn status(
 ) -> Option<LogStatus> {
     let state = |node| cluster.state(node).map(|(server, disk)| (node, server, disk));
     let servers: Vec<Server<'_>> = nodes.iter().filter_map(state).collect();
-    // A removed server may campaign in ever higher terms, but the leader no longer contacts it.
-    let is_current = |(_, server, disk): &&Server<'_>| {
-        let members = server.configurations.latest.members();
-        let mut peers = servers.iter().filter(|(peer, ..)| members.contains(*peer));
-        server.role.is_leader() && peers.all(|peer| peer.2.current_term <= disk.current_term)
-    };
-    let leader = servers.iter().filter(is_current).max_by_key(|it| it.2.current_term);
-    let (newest, ..) = leader.or(servers.iter().max_by_key(|it| it.2.last_id()))?;
+    let leader = current_leader(&servers);
+    let most_up_to_date = || servers.iter().max_by_key(|(.., disk)| disk.last_id()).copied();
+    let (newest, ..) = leader.or_else(most_up_to_date)?;
 
     // A server that lacks committed entries may not know the current voters.
-    let pending = monitor.pending_configuration(*newest, cluster);
+    let pending = monitor.pending_configuration(newest, cluster);
     let configuration = pending.unwrap_or_else(|| monitor.committed_configuration(cluster));
     let quorum = count(configuration, nodes);
+
     let can_elect = servers.iter().any(|candidate| can_win(*candidate, &servers));
     let elect = match (can_elect, quorum.ability()) {
         (true, _) => Ability::Able,
         (false, Ability::Unable(_)) => Ability::Unable(Shortfall::Quorum(quorum)),
         (false, _) => Ability::Uncertain(phrase!("the voters do not know their configuration")),
     };
+
     // A leader counts by the latest configuration in its log, even before it is committed.
     let commit = match leader {
         None => elect,
@@ -47,17 +45,30 @@ pub(crate) fn status(
             ability => ability,
         },
     };
+
     let mut records = monitor.servers.iter();
     Some(LogStatus {
         leader: leader
-            .map(|(node, _, disk)| (*node, text!("term {term}", term = disk.current_term))),
+            .map(|(node, _, disk)| (node, text!("term {term}", term = disk.current_term))),
         elect,
         commit,
         quorum,
-        is_reconfiguring: records.any(|it| it.configurations.index > it.commit_index),
-        is_leader_at_risk: leader.is_some_and(|leader| is_at_risk(*leader, &servers, cluster)),
+        is_reconfiguring: records.any(|record| record.configurations.index > record.commit_index),
+        is_leader_at_risk: leader.is_some_and(|leader| is_at_risk(leader, &servers, cluster)),
         store: common_store(servers.iter().map(|(_, server, _)| server.state_machine.store())),
     })
+}
+
+/// The leader with the highest term, among those whose members have no higher term. A removed
+/// server may campaign in ever higher terms, but the leader no longer contacts it.
+fn current_leader<'a>(servers: &[Server<'a>]) -> Option<Server<'a>> {
+    let leaders = servers.iter().filter(|(_, server, _)| server.role.is_leader());
+    let current = leaders.filter(|(_, leader, disk)| {
+        let members = leader.configurations.latest.members();
+        let mut peers = servers.iter().filter(|(peer, ..)| members.contains(*peer));
+        peers.all(|(.., peer_disk)| peer_disk.current_term <= disk.current_term)
+    });
+    current.max_by_key(|(.., disk)| disk.current_term).copied()
 }
 
 /// True if the leader is removing itself, or a removed server's vote request can depose it.
