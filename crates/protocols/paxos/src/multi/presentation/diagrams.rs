@@ -11,9 +11,9 @@ use quorate_core::{Argument, NodeId, NodeSet, Position, RuleFired, SortedMap, To
 
 use super::{diagram_state, rules, view};
 use crate::multi::MultiPaxos;
-use crate::multi::message::Message;
+use crate::multi::message::{ChosenSlots, Message};
 use crate::multi::state::log::Slots;
-use crate::multi::state::{Decree, Disk, Role};
+use crate::multi::state::{Decree, Disk, Proposal, Role};
 use crate::presentation::diagram_ballots::stages;
 
 /// A slot that was chosen while the two phases had different quorum sizes.
@@ -226,41 +226,28 @@ fn campaign(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<C
 fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(Panel, Responses)> {
     let Campaign { node, number, slot, electorate, end } = campaign(run, proposer)?;
     let Electorate { needed, non_members } = electorate;
+
+    // Each member whose promise has arrived gets a row.
     let messages = run.messages::<Message>();
-    let report = |from: NodeId| {
+    let mut candidates = Vec::new();
+    for from in run.nodes().filter(|from| !non_members.contains(*from)) {
         let mut received = messages.iter().filter(|(transit, _)| {
             (transit.from, transit.to) == (from, node) && transit.arrived_by(end)
         });
-        received.find_map(|(_, message)| match message {
+        let report = received.find_map(|(_, message)| match message {
             Message::Promise { ballot, chosen, accepted } if number == (*ballot).into() => {
-                let snapshot = chosen.snapshot.as_ref().map(|snapshot| snapshot.slot);
-                let chosen = (chosen.first_slot..).zip(chosen.proposals.iter().copied());
-                Some((snapshot, chosen.chain(accepted.iter().copied()).collect::<Vec<_>>()))
+                Some(describe_promise(run, chosen, accepted))
             }
             _ => None,
-        })
-    };
-    let candidates = run.nodes().filter(|from| !non_members.contains(*from)).filter_map(|from| {
-        let (snapshot, report) = report(from)?;
-        let proposals = report.iter().take(LogTail::LENGTH).map(|(slot, proposal)| {
-            format!(
-                "{slot}: {} ({})",
-                proposal.decree.to_argument().render(run.language),
-                proposal.ballot.0
-            )
         });
-        let proposals = proposals.chain(report.get(LogTail::LENGTH).map(|_| "…".to_owned()));
-        let text = match snapshot {
-            _ if !report.is_empty() => names(proposals),
-            Some(index) => tr!(run, "snapshot to #{index}"),
-            None => tr!(run, "nothing").to_owned(),
-        };
-        Some(Candidate::of(from, vec![text], false))
-    });
-    let candidates: Vec<_> = candidates.collect();
+        if let Some(report) = report {
+            candidates.push(Candidate::of(from, vec![report], false));
+        }
+    }
     let count = candidates.len();
     let headings = vec![tr!(run, "From").to_owned(), tr!(run, "Slot: command (ballot)").to_owned()];
     let comparison = Comparison { headings, candidates, ..Comparison::default() };
+
     let [number, slot] = [number, slot].map(|argument| argument.render(run.language));
     let title = tr!(run, "Promises for {node}'s ballot {number}");
     let note = tr!(run, "One Prepare covers slots {slot} and up.");
@@ -271,12 +258,39 @@ fn promises(run: &DiagramSource<'_>, proposer: Option<Proposer<'_>>) -> Option<(
         id: "promises",
         heading: tr!(run, "Phase 1: Prepare"),
         tile: Tile::new(Look::Solid(Tone::Request), tr!(run, "promised ballot {number}")),
-        senders: comparison.candidates.iter().filter_map(|it| it.node).collect(),
+        senders: comparison.candidates.iter().filter_map(|candidate| candidate.node).collect(),
         needed,
     };
     let panel = Panel::new("promises", title, Figure::Comparison(comparison))
         .past_unless(proposer.is_some());
     Some((panel.note(note).verdict(tone, verdict), responses))
+}
+
+/// Lists the first proposals in a promise, whether chosen or only accepted. A snapshot is mentioned
+/// only if there are none.
+fn describe_promise(
+    run: &DiagramSource<'_>,
+    chosen: &ChosenSlots,
+    accepted: &[(u64, Proposal)],
+) -> String {
+    if chosen.proposals.is_empty() && accepted.is_empty() {
+        return match &chosen.snapshot {
+            Some(snapshot) => tr!(run, "snapshot to #{index}", index = snapshot.slot),
+            None => tr!(run, "nothing").to_owned(),
+        };
+    }
+
+    let chosen_proposals = (chosen.first_slot..).zip(chosen.proposals.iter().copied());
+    let mut proposals = chosen_proposals.chain(accepted.iter().copied());
+    let mut items = Vec::new();
+    for (slot, proposal) in proposals.by_ref().take(LogTail::LENGTH) {
+        let command = proposal.decree.to_argument().render(run.language);
+        items.push(format!("{slot}: {command} ({})", proposal.ballot.0));
+    }
+    if proposals.next().is_some() {
+        items.push("…".to_owned());
+    }
+    names(items)
 }
 
 /// The responses that a proposer counted in one phase.
