@@ -30,7 +30,7 @@ use quorate_core::{
     Command, Language, Meta, NodeId, OperationResult, Outcome, Parameters, Recipients, Service,
     SortedSet, Status, Tick, phrase, text, tr,
 };
-use quorate_simulator::{EventKind, InFlightMessage, Timeline, World};
+use quorate_simulator::{Client, EventKind, InFlightMessage, Timeline, World};
 
 use crate::cluster::group_background::{GroupBackground, group_backgrounds};
 use crate::cluster::layout::Layout;
@@ -461,65 +461,64 @@ impl ClusterDiagram {
         let at = self.position(id)?;
         let client = world.clients().get(index)?;
         let pending_request = client.pending_request();
-        let last_completed = client.operations().last().and_then(|latest| {
-            let operation = latest.command.operation.to_string();
-            let Some((_, outcome)) = latest.returned else {
-                // In free play, an abandoned request must not look like no request at all.
-                let has_given_up =
-                    pending_request.is_none() && self.meta.service != Service::FireAndForget;
-                return (has_given_up && self.options.shows_facts)
-                    .then(|| [operation, tr!(language, "gave up" as client).to_owned()]);
-            };
-            let response = match (self.meta.service, outcome) {
-                // "ok" would suggest that the client's own value was chosen.
-                (Service::SingleDecision, Outcome::Done(OperationResult::Value(Some(value)))) => {
-                    text!("{value} chosen")
-                }
-                (_, outcome) => describe_outcome(outcome).1,
-            };
-            Some([operation, response.render(language)])
-        });
-
-        // The label has the color of the user's request, even while it only counts that request.
-        let own = self.options.request.filter(|request| request.id.client == id);
-        let own_queued = own.filter(|request| client.operation(request.id).is_none());
-        let latest = own_queued.or(client.operations().last().map(|latest| latest.command));
-
-        let queued = client.queued_requests();
-        let activity = match pending_request {
-            Some((Command { operation, .. }, node)) if queued > 0 => {
-                text!("waiting for {node} to complete {operation}, with {queued} more queued")
-                    .render(language)
-            }
-            Some((command, node)) => {
-                text!("waiting for {node} to complete {operation}", operation = command.operation)
-                    .render(language)
-            }
-            None => {
-                let [operation, response] = last_completed.clone().unwrap_or_default();
-                join_phrases(language, &[tr!(language, "idle").to_owned(), operation, response])
-            }
-        };
+        let last_completed = self.last_completed(client);
+        let activity = describe_activity(client, last_completed.as_ref(), language);
         let name = text!("Client {client}", client = id).render(language);
         Some(ClientVisual {
             id,
             at,
             pending: pending_request
                 .map_or_else(String::new, |(command, _)| command.operation.to_string()),
-            queued,
+            queued: client.queued_requests(),
             timeout: client
                 .timeout_period()
                 .filter(|_| !world.setup().is_manual && !self.hides(ClusterDetail::Timers)),
-            color: match self.contender(latest.map(|command| command.id)) {
-                Some(client) => Some(class::contender(client)),
-                None => (own.is_some() && own == latest).then_some(class::OWN),
-            },
+            color: self.client_color(id, client),
             server: pending_request
                 .filter(|_| self.meta.recipients != Recipients::All)
                 .and_then(|(_, node)| self.position(node)),
             last_completed,
             name: join_phrases(language, &[name, activity]),
         })
+    }
+
+    /// A client's latest operation and its response, unless it is still pending.
+    fn last_completed(&self, client: &Client) -> Option<[String; 2]> {
+        let language = self.options.language;
+        let service = self.meta.service;
+        let latest = client.operations().last()?;
+        let has_given_up = client.pending_request().is_none() && service != Service::FireAndForget;
+
+        let response = match latest.returned {
+            // "ok" would suggest that the client's own value was chosen.
+            Some((_, Outcome::Done(OperationResult::Value(Some(value)))))
+                if service == Service::SingleDecision =>
+            {
+                text!("{value} chosen").render(language)
+            }
+            Some((_, outcome)) => describe_outcome(outcome).1.render(language),
+            // In free play, an abandoned request must not look like no request at all.
+            None if has_given_up && self.options.shows_facts => {
+                tr!(language, "gave up" as client).to_owned()
+            }
+            None => return None,
+        };
+        Some([latest.command.operation.to_string(), response])
+    }
+
+    /// The color of a client's latest request, if that is a contender or the user's. The user's
+    /// request counts as the latest even while it is queued, when the label only counts it.
+    fn client_color(&self, id: NodeId, client: &Client) -> Option<&'static str> {
+        let own = self.options.request.filter(|request| request.id.client == id);
+        let latest = match own {
+            Some(request) if client.operation(request.id).is_none() => own,
+            _ => client.operations().last().map(|latest| latest.command),
+        };
+        match self.contender(latest.map(|command| command.id)) {
+            Some(contender) => Some(class::contender(contender)),
+            None if own.is_some() && own == latest => Some(class::OWN),
+            None => None,
+        }
     }
 
     fn update_links(&mut self, world: &World, cuts: &SortedSet<(NodeId, NodeId)>) {
@@ -648,6 +647,23 @@ pub(crate) fn status_of(world: &World, participant: NodeId) -> Status {
         return Status::Up;
     }
     world.processes().get(participant.index()).map_or(Status::Crashed, |process| process.status)
+}
+
+/// Says what a client is waiting for, or else what it last completed, for its accessible name.
+fn describe_activity(
+    client: &Client,
+    last_completed: Option<&[String; 2]>,
+    language: Language,
+) -> String {
+    let Some((Command { operation, .. }, node)) = client.pending_request() else {
+        let [operation, response] = last_completed.cloned().unwrap_or_default();
+        return join_phrases(language, &[tr!(language, "idle").to_owned(), operation, response]);
+    };
+    let activity = match client.queued_requests() {
+        0 => text!("waiting for {node} to complete {operation}"),
+        queued => text!("waiting for {node} to complete {operation}, with {queued} more queued"),
+    };
+    activity.render(language)
 }
 
 fn set_or_push<T>(list: &mut Vec<T>, index: usize, value: T) {
