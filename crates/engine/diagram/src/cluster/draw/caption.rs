@@ -76,56 +76,34 @@ pub(super) struct Caption {
 }
 
 impl Caption {
+    /// Places the rows that fit in the seat's room, centered on the seat as far as possible.
     pub(super) fn new(
         id: NodeId,
         mut rows: Vec<Row>,
         seat: &Seat,
         highlights: &Highlights,
     ) -> Self {
-        rows.retain(|row| row.1.size.width > 0.0);
-        let is_optional = |detail: &Detail| {
-            *detail > Detail::Cells && !highlights.is_marked(&format!("{id}/caption"))
-        };
-        let wrap = loop {
-            let fits = |wrap: &f64| height(&lines(&rows, *wrap)) <= seat.room.height();
-            let mut variants = [0.0, seat.room.width()].into_iter();
-            let least = rows.iter().map(|row| row.0).max().filter(|_| rows.len() > 1);
-            match (variants.find(fits), least.filter(is_optional)) {
-                (Some(wrap), _) => break wrap,
-                (None, Some(least)) => rows.retain(|row| row.0 != least),
-                (None, None) => break seat.room.width(),
-            }
-        };
-        let lines = lines(&rows, wrap);
-        let Seat { at, room, facing } = *seat;
-        let height = height(&lines);
+        rows.retain(|(_, label)| label.size.width > 0.0);
+        let wrap = fit(&mut rows, seat.room, id, highlights);
+        let all_lines = lines(&rows, wrap);
+
         // A tally comes and goes, so it extends the caption without moving the other rows.
-        let steady = rows.iter().take_while(|row| !row.0.is_tally()).count();
-        let steady_lines = self::lines(&rows[..steady], wrap);
-        let mut top =
-            (at.y - self::height(&steady_lines) / 2.0).max(room.top).min(room.bottom - height);
-        // What does not fit must stay in view.
-        if facing == Facing::Up || top < 0.0 {
-            top = top.max(room.top);
-        }
-        let (mut rows, mut placed) = (rows.into_iter(), Vec::new());
-        for (index, Line { count, size }) in lines.into_iter().enumerate() {
-            // Neighboring captions must be farther apart than their own rows.
-            let spare = if facing.is_beside() { 0.0 } else { (room.width() - size.width) / 2.0 };
-            let inset = spare.clamp(0.0, GAP.width);
-            let mut left = (at.x - steady_lines.get(index).map_or(size, |it| it.size).width / 2.0)
-                .min(room.right - inset - size.width)
-                .max(room.left + inset);
-            if facing == Facing::Right {
-                left = left.min(room.right - size.width);
-            }
-            for row in rows.by_ref().take(count) {
-                let corner = Point::new(left, top + (size.height - row.1.size.height) / 2.0);
-                let area = Area::at(corner, row.1.size);
+        let steady_count = rows.iter().take_while(|(detail, _)| !detail.is_tally()).count();
+        let steady_lines = lines(&rows[..steady_count], wrap);
+
+        let mut top = top_edge(seat, height(&steady_lines), height(&all_lines));
+        let mut rows = rows.into_iter();
+        let mut placed = Vec::new();
+        for (index, line) in all_lines.iter().enumerate() {
+            let steady_line = steady_lines.get(index).unwrap_or(line);
+            let mut left = left_edge(seat, steady_line.size.width, line.size.width);
+            for (detail, label) in rows.by_ref().take(line.count) {
+                let corner = Point::new(left, top + (line.size.height - label.size.height) / 2.0);
+                let area = Area::at(corner, label.size);
                 left = area.right + GAP.width;
-                placed.push((row, area));
+                placed.push(((detail, label), area));
             }
-            top += size.height + GAP.height;
+            top += line.size.height + GAP.height;
         }
         Self { rows: placed }
     }
@@ -146,6 +124,48 @@ impl Caption {
         let group = if self.rows.is_empty() { group } else { group.with_child_at(0, target) };
         group.with_all(self.rows.iter().map(|(row, area)| row.1.centered_in(*area, origin)))
     }
+}
+
+/// Removes the least important rows until the others fit the room's height, preferably in a column,
+/// or until no row is optional. Returns the width at which to wrap the rows.
+fn fit(rows: &mut Vec<Row>, room: Area, id: NodeId, highlights: &Highlights) -> f64 {
+    /// At this width, every row has its own line.
+    const COLUMN: f64 = 0.0;
+
+    let is_optional =
+        |detail: Detail| detail > Detail::Cells && !highlights.is_marked(&format!("{id}/caption"));
+    loop {
+        for wrap in [COLUMN, room.width()] {
+            if height(&lines(rows, wrap)) <= room.height() {
+                return wrap;
+            }
+        }
+        match rows.iter().map(|(detail, _)| *detail).max() {
+            Some(least_important) if rows.len() > 1 && is_optional(least_important) => {
+                rows.retain(|(detail, _)| *detail != least_important);
+            }
+            _ => return room.width(),
+        }
+    }
+}
+
+/// Centers a caption's steady part on the seat, then moves the whole caption into the room.
+fn top_edge(seat: &Seat, steady_height: f64, height: f64) -> f64 {
+    let Seat { at, room, facing } = *seat;
+    let top = (at.y - steady_height / 2.0).max(room.top).min(room.bottom - height);
+    // What does not fit must stay in view.
+    if facing == Facing::Up || top < 0.0 { top.max(room.top) } else { top }
+}
+
+/// Centers a line's steady part on the seat, then moves the whole line into the room.
+fn left_edge(seat: &Seat, steady_width: f64, width: f64) -> f64 {
+    let Seat { at, room, facing } = *seat;
+    // Neighboring captions must be farther apart than their own rows.
+    let spare = if facing.is_beside() { 0.0 } else { (room.width() - width) / 2.0 };
+    let inset = spare.clamp(0.0, GAP.width);
+
+    let left = (at.x - steady_width / 2.0).min(room.right - inset - width).max(room.left + inset);
+    if facing == Facing::Right { left.min(room.right - width) } else { left }
 }
 
 /// Consecutive rows that stand side by side.
