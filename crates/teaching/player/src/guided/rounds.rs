@@ -19,6 +19,19 @@ pub(super) fn is_spreading(world: &World) -> bool {
     matches!(status, Some(ProtocolStatus::Dissemination(status)) if status.is_spreading)
 }
 
+/// True if the sentence says that a node has received an update.
+fn is_arrival(sentence: &Sentence, rounds: &Rounds) -> bool {
+    rounds.arrivals.iter().any(|rule| rule.id == sentence.id)
+}
+
+/// True if a rule describes an exchange between nodes that carries an older write. The picture
+/// shows only the latest update, and would contradict such a sentence.
+fn is_outdated_exchange(sentence: &Sentence, log: &EventLog) -> bool {
+    let is_request =
+        matches!(sentence.trigger, Trigger::Message(message) if message.from.is_client());
+    sentence.rule.is_some() && !is_request && log.names_older_write(&sentence.text)
+}
+
 /// The spread of one update.
 struct Spread {
     update: Argument,
@@ -35,6 +48,21 @@ struct Spread {
 }
 
 impl Spread {
+    /// The spread that begins with the sentence of the node that accepted an update.
+    fn starting_with(sentence: Sentence) -> Option<Self> {
+        let Sentence { event, tick, node, owner, text, is_later_request, .. } = sentence;
+        let node = node?;
+        Some(Self {
+            update: Rounds::named_update(&text)?,
+            acceptance: text,
+            owner,
+            is_later_request,
+            start: (event, tick),
+            holders: vec![(event, node)],
+            end: None,
+        })
+    }
+
     /// The number of the round in which a contact starts at this time.
     fn round_at(&self, tick: Tick, rounds: &Rounds) -> u64 {
         tick.saturating_sub(self.start.1 + 1) / rounds.period.max(1) + 1
@@ -74,6 +102,24 @@ impl Spread {
 
     fn prominence(&self) -> Prominence {
         if self.is_later_request { Prominence::Followed } else { Prominence::Featured }
+    }
+
+    /// The node to which an event has brought the update for the first time.
+    fn new_holder(&self, event: &Event, sentences: &[Sentence], rounds: &Rounds) -> Option<NodeId> {
+        let node = event.location?;
+        let mut arrivals = sentences.iter().filter(|sentence| is_arrival(sentence, rounds));
+        let brings_update =
+            arrivals.any(|arrival| (rounds.brings)(&self.acceptance, &arrival.text));
+        (brings_update && self.holders.iter().all(|(_, holder)| *holder != node)).then_some(node)
+    }
+
+    /// Features a push in the round that is being narrated. In another round, it is a repeat.
+    fn show_push(&self, event: &Event, rounds: &Rounds, log: &mut EventLog, beats: &Beats) {
+        if self.round_at(event.timestamp.tick, rounds) == self.narrated_round(beats) {
+            log.promote_pushes(event.number, self.owner, Prominence::Featured);
+        } else {
+            log.promote(event.number, Prominence::Repeated);
+        }
     }
 
     /// Shows the exchange that has brought the update to a node, and starts its round's beat.
@@ -120,65 +166,56 @@ impl Spreads {
         beats: &mut Beats,
         world: &World,
     ) {
-        let rounds = world.monitor().and_then(|it| it.rounds(&world.setup().parameters));
-        let Some(rounds) = &rounds else { return };
-        let start = sentences.iter().find(|sentence| sentence.id == rounds.start.id).copied();
+        let Some(monitor) = world.monitor() else { return };
+        let Some(rounds) = &monitor.rounds(&world.setup().parameters) else { return };
+        self.end_or_start(event, sentences, rounds);
+
+        // An arrival stays for now if it may belong to the update that the picture follows.
+        let followed = self.0.last_mut().filter(|spread| spread.end.is_none());
+        sentences.retain(|sentence| {
+            let is_needed =
+                sentence.is_essential() || followed.is_some() && is_arrival(sentence, rounds);
+            is_needed || !is_outdated_exchange(sentence, log)
+        });
+        let Some(spread) = followed else { return };
+
+        if let Some(node) = spread.new_holder(event, sentences, rounds) {
+            spread.holders.push((event.number, node));
+            spread.narrate_arrival(event.number, rounds, log, beats);
+        } else if log.get(event.number).is_some_and(|entry| spread.is_push(entry, rounds)) {
+            spread.show_push(event, rounds, log, beats);
+        }
+
+        // The rounds follow the update from node to node, so any other rule needs one sentence.
+        sentences.retain(|sentence| !is_arrival(sentence, rounds));
+        for sentence in sentences {
+            if sentence.kind == Kind::UserOperation {
+                sentence.kind = Kind::Rule;
+            }
+        }
+    }
+
+    /// Ends the latest spread if an event supersedes it, and starts one if a node accepts an update
+    /// that is narrated in rounds.
+    fn end_or_start(&mut self, event: &Event, sentences: &mut Vec<Sentence>, rounds: &Rounds) {
+        let acceptance = sentences.iter().find(|sentence| sentence.id == rounds.start.id).copied();
         let is_reset = matches!(event.kind, EventKind::Action(Action::Wipe(_)))
             || event.rules.iter().any(|fired| rounds.resets.contains(&fired.rule));
+
         // The picture follows the newer update, and a reset takes the update from a node.
-        if (start.is_some() || is_reset)
+        if (acceptance.is_some() || is_reset)
             && let Some(spread) = self.0.last_mut()
         {
             spread.end.get_or_insert(event.number);
         }
-        if let Some(Sentence {
-            event, tick, node: Some(node), owner, text, is_later_request, ..
-        }) = start
-            && let Some(update) = Rounds::named_update(&text)
-            && (owner.is_user() || self.0.is_empty())
-        {
-            let (start, holders) = ((event, tick), vec![(event, node)]);
-            self.0.push(Spread {
-                update,
-                acceptance: text,
-                owner,
-                is_later_request,
-                start,
-                holders,
-                end: None,
-            });
+
+        let Some(spread) = acceptance.and_then(Spread::starting_with) else { return };
+        if spread.owner.is_user() {
+            self.0.push(spread);
             // The user's request has just been narrated.
-            sentences.retain(|sentence| !owner.is_user() || sentence.id != rounds.start.id);
-        }
-        let is_arrival = |it: &Sentence| rounds.arrivals.iter().any(|rule| rule.id == it.id);
-        // The picture shows only the latest update, and would contradict a sentence about another.
-        let is_followed = self.0.last().is_some_and(|spread| spread.end.is_none());
-        sentences.retain(|it| {
-            let is_exchange = it.rule.is_some()
-                && !matches!(it.trigger, Trigger::Message(message) if message.from.is_client());
-            let is_needed = it.is_essential() || is_followed && is_arrival(it);
-            !is_exchange || is_needed || !log.names_older_write(&it.text)
-        });
-        let Some(spread) = self.0.last_mut().filter(|_| is_followed) else { return };
-        if let Some(node) = event.location
-            && sentences
-                .iter()
-                .any(|it| is_arrival(it) && (rounds.brings)(&spread.acceptance, &it.text))
-            && spread.holders.iter().all(|(_, holder)| *holder != node)
-        {
-            spread.holders.push((event.number, node));
-            spread.narrate_arrival(event.number, rounds, log, beats);
-        } else if log.get(event.number).is_some_and(|entry| spread.is_push(entry, rounds)) {
-            if spread.round_at(event.timestamp.tick, rounds) == spread.narrated_round(beats) {
-                log.promote_pushes(event.number, spread.owner, Prominence::Featured);
-            } else {
-                log.promote(event.number, Prominence::Repeated);
-            }
-        }
-        sentences.retain(|sentence| !is_arrival(sentence));
-        // The rounds follow the update from node to node, so any other rule needs one sentence.
-        for sentence in sentences.iter_mut().filter(|it| it.kind == Kind::UserOperation) {
-            sentence.kind = Kind::Rule;
+            sentences.retain(|sentence| sentence.id != rounds.start.id);
+        } else if self.0.is_empty() {
+            self.0.push(spread);
         }
     }
 
