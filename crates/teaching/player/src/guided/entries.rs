@@ -17,56 +17,78 @@ pub(super) fn name_entries(
 ) {
     let Some(entry) = log.get(event.number) else { return };
     for report in &event.reports {
-        let EntryReport { change, rule, .. } = *report;
         let own = report.command.and_then(|command| user_command(command.id, world));
-        let is_read = own.is_some_and(|own| matches!(own.operation, Operation::Get { .. }));
-        let owner = match (own, report.command) {
-            // Discarding a read undoes nothing.
-            _ if is_read && change == EntryChange::Discarded => continue,
-            (Some(own), _) => Owner::User(own.id),
-            (None, None) => Owner::Protocol,
-            (None, Some(_)) if change == EntryChange::Stalled => Owner::Workload,
-            (None, Some(_)) => continue,
-        };
+        let Some(owner) = narrated_owner(report, own) else { continue };
 
-        let is_replaced =
-            |it: &Sentence| rule.is_some_and(|rule| *it.text.template() == rule.template);
-        if own.is_some() && report.caption.is_none() {
-            for sentence in sentences.iter_mut().filter(|sentence| is_replaced(sentence)) {
-                sentence.owner = owner;
+        // Without a caption, the user's command keeps its rule's sentence, and a no-op gets none.
+        let Some(caption) = report.caption else {
+            if own.is_some() {
+                for sentence in sentences.iter_mut().filter(|other| states_rule(other, report)) {
+                    sentence.owner = owner;
+                }
+            } else {
+                sentences.retain(|sentence| !states_rule(sentence, report));
             }
             continue;
-        }
-
-        // The caption takes the place of its rule, or else precedes any violation.
-        let place = sentences.iter().position(|it| is_replaced(it) || it.kind == Kind::Violation);
-        let place = match sentences.iter().rposition(|it| it.kind == Kind::Discard) {
-            Some(previous) => previous + 1,
-            None => place.unwrap_or(sentences.len()),
         };
-        sentences.retain(|sentence| !is_replaced(sentence));
 
-        let Some(caption) = report.caption else { continue };
         let text = own.map_or(caption, |own| in_clients_terms(caption, own));
-        let kind = match change {
-            EntryChange::Stalled => Kind::Stall,
-            EntryChange::Discarded => Kind::Discard,
-            EntryChange::Appended | EntryChange::Committed => Kind::Rule,
-        };
-        let mut sentence = Sentence::at_node(event, entry, kind, owner, text);
-        if let Some(rule) = rule {
-            (sentence.id, sentence.source, sentence.rule) = (rule.id, rule.source, Some(rule));
+        let mut sentence = Sentence::at_node(event, entry, kind_of(report.change), owner, text);
+        if let Some(rule) = report.rule {
+            sentence.id = rule.id;
+            sentence.source = rule.source;
+            sentence.rule = Some(rule);
         }
         // The node cannot know that the write may survive elsewhere, but the reader must.
-        if let (Kind::Discard, Some(Command { id, .. })) = (kind, own)
+        if let (Kind::Discard, Some(Command { id, .. })) = (sentence.kind, own)
             && requests.latest_resend(id).is_some()
         {
             sentence.note = Some(text!("old copy; {client} resent it", client = id.client));
         }
+
+        let place = caption_place(sentences, report);
+        sentences.retain(|sentence| !states_rule(sentence, report));
         if is_news(&sentence, beats, world) {
             sentences.insert(place.min(sentences.len()), sentence);
         }
     }
+}
+
+/// The owner of a report's entry, or `None` if the report is not narrated. `own` is the entry's
+/// command if the user has sent it. Of the workload's entries, only a stall is narrated.
+fn narrated_owner(report: &EntryReport, own: Option<Command>) -> Option<Owner> {
+    match (own, report.change) {
+        // Discarding a read undoes nothing.
+        (Some(Command { operation: Operation::Get { .. }, .. }), EntryChange::Discarded) => None,
+        (Some(own), _) => Some(Owner::User(own.id)),
+        (None, _) if report.command.is_none() => Some(Owner::Protocol),
+        (None, EntryChange::Stalled) => Some(Owner::Workload),
+        (None, _) => None,
+    }
+}
+
+const fn kind_of(change: EntryChange) -> Kind {
+    match change {
+        EntryChange::Stalled => Kind::Stall,
+        EntryChange::Discarded => Kind::Discard,
+        EntryChange::Appended | EntryChange::Committed => Kind::Rule,
+    }
+}
+
+/// True if the sentence is that of the rule that describes the report's change by position.
+fn states_rule(sentence: &Sentence, report: &EntryReport) -> bool {
+    report.rule.is_some_and(|rule| *sentence.text.template() == rule.template)
+}
+
+/// A caption follows the event's earlier discards. Without those, it takes the place of its rule,
+/// or else precedes any violation.
+fn caption_place(sentences: &[Sentence], report: &EntryReport) -> usize {
+    if let Some(discard) = sentences.iter().rposition(|sentence| sentence.kind == Kind::Discard) {
+        return discard + 1;
+    }
+    let gives_way =
+        |sentence: &Sentence| states_rule(sentence, report) || sentence.kind == Kind::Violation;
+    sentences.iter().position(gives_way).unwrap_or(sentences.len())
 }
 
 /// Names the operation that the client sent. A leader may have converted it, as from ADD to SET.
