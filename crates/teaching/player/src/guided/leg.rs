@@ -139,6 +139,32 @@ fn prepare(tracks: &mut [Track<'_>], hop: Tick, in_budget: &dyn Fn() -> bool) ->
     }
 }
 
+/// True if no beat can start soon, although the lookahead is unfinished. A slow device can take
+/// seconds to look ahead, and playback keeps moving meanwhile.
+fn is_clear_ahead(tracks: &[Track<'_>], now: Tick, hop: Tick) -> bool {
+    let is_known = |track: &Track<'_>| {
+        let last = track.narrative.log.entries.back();
+        last.is_some_and(|last| last.tick > now + 2 * CAUSE_HOPS * hop)
+    };
+    next_beat(tracks).is_none() && tracks.iter().all(is_known)
+}
+
+/// Looks ahead, and chooses a leg's goal and end. Returns `None` if that needs more time.
+fn choose_goal(
+    tracks: &mut [Track<'_>],
+    now: Tick,
+    hop: Tick,
+    in_budget: &dyn Fn() -> bool,
+) -> Option<(Goal, Tick)> {
+    if !prepare(tracks, hop, in_budget) {
+        return is_clear_ahead(tracks, now, hop).then(|| (Goal::Undecided, now + hop));
+    }
+    Some(match next_beat(tracks) {
+        Some((tick, index)) => (Goal::Beat(index), tick.max(now)),
+        None => quiet_goal(tracks, now, hop),
+    })
+}
+
 /// Chooses a goal and an end while no beat is in sight.
 fn quiet_goal(tracks: &mut [Track<'_>], now: Tick, hop: Tick) -> (Goal, Tick) {
     let motions = tracks.iter().flat_map(|track| track.motions(Tick::MAX));
@@ -247,6 +273,48 @@ fn overrun(tracks: &[Track<'_>], goal: Goal, end: Tick, extra: Tick) -> Tick {
     (rest + margin).min(limit)
 }
 
+/// What the current sentence asks of a leg.
+#[derive(Clone, Copy)]
+struct Reading {
+    unread_ms: f64,
+    /// The shortest duration of the leg.
+    minimum_ms: f64,
+    /// The time at which the sentence becomes outdated.
+    expiry: Option<Tick>,
+}
+
+impl Reading {
+    fn new(tracks: &[Track<'_>], goal: Goal, unread_ms: f64) -> Self {
+        // A leg that leads to nothing cannot replace the sentence.
+        let minimum_ms = if matches!(goal, Goal::Idle | Goal::Finished) { 0.0 } else { unread_ms };
+        let expiries = tracks.iter().filter_map(|track| track.narrative.expiry(track.timeline));
+        Self { unread_ms, minimum_ms, expiry: expiries.min() }
+    }
+}
+
+/// Paces the messages in `ticks`, slowly enough for the sentence to be read.
+fn choose_pace(
+    tracks: &[Track<'_>],
+    goal: Goal,
+    ticks: Range<Tick>,
+    hop: Tick,
+    reading: Reading,
+) -> (Pace, Tempo) {
+    let end = ticks.end;
+    let motions: Vec<_> = tracks.iter().flat_map(|track| track.motions(end)).collect();
+    let (tempo, lowest) = choose_tempo(tracks, goal, &motions);
+    let followed = motions.iter().filter(|motion| motion.prominence >= lowest);
+    let flights: Vec<_> = followed.take(FLIGHTS_MAX).map(|motion| motion.ticks.clone()).collect();
+    let mut pace = Pace::with_tempo(&flights, ticks, hop, tempo);
+
+    // The sentence should be read before it is outdated.
+    if let Some(expiry) = reading.expiry.filter(|expiry| *expiry < end) {
+        allow_reading(&mut pace, (reading.unread_ms, expiry), &flights, &motions, hop);
+    }
+    allow_reading(&mut pace, (reading.minimum_ms, end), &flights, &motions, hop);
+    (pace, tempo)
+}
+
 impl Leg {
     /// Plans a leg that leaves `unread_ms` for the current sentence. Returns `None` if the time
     /// budget runs out too early for that, in which case the next call continues the work.
@@ -261,51 +329,26 @@ impl Leg {
     ) -> Option<Self> {
         let first = &tracks.first()?.timeline;
         let (now, hop) = (first.clock(), hop(first.world().setup().network.delay));
-        let (goal, mut end, timeout) = if !prepare(tracks, hop, in_budget) {
-            // A slow device can take seconds to look ahead, so keep moving where no beat can start.
-            let is_known = |track: &Track<'_>| {
-                track
-                    .narrative
-                    .log
-                    .entries
-                    .back()
-                    .is_some_and(|last| last.tick > now + 2 * CAUSE_HOPS * hop)
-            };
-            if next_beat(tracks).is_some() || !tracks.iter().all(is_known) {
-                return None;
-            }
-            (Goal::Undecided, now + hop, None)
-        } else if let Some((tick, index)) = next_beat(tracks) {
-            (Goal::Beat(index), tick.max(now), tracks[index].awaited_timeout())
-        } else {
-            let (goal, end) = quiet_goal(tracks, now, hop);
-            (goal, end, None)
+        let (goal, mut end) = choose_goal(tracks, now, hop, in_budget)?;
+        let timeout = match goal {
+            Goal::Beat(index) => tracks[index].awaited_timeout(),
+            _ => None,
         };
-        let minimum_ms = if matches!(goal, Goal::Idle | Goal::Finished) { 0.0 } else { unread_ms };
-        let expiries = tracks.iter().filter_map(|track| track.narrative.expiry(track.timeline));
-        let expiry = expiries.min();
-        let plan = |end| {
-            let motions: Vec<_> = tracks.iter().flat_map(|track| track.motions(end)).collect();
-            let (tempo, lowest) = choose_tempo(tracks, goal, &motions);
-            let followed = motions.iter().filter(|motion| motion.prominence >= lowest);
-            let flights: Vec<_> = followed.take(FLIGHTS_MAX).map(|it| it.ticks.clone()).collect();
-            let mut pace = Pace::with_tempo(&flights, now..end, hop, tempo);
-            // The sentence should be read before it is outdated.
-            if let Some(expiry) = expiry.filter(|expiry| *expiry < end) {
-                allow_reading(&mut pace, (unread_ms, expiry), &flights, &motions, hop);
-            }
-            allow_reading(&mut pace, (minimum_ms, end), &flights, &motions, hop);
-            (pace, tempo)
-        };
-        let (mut pace, mut tempo) = plan(end);
-        let missing_ms = minimum_ms - pace.duration_ms();
+
+        let reading = Reading::new(tracks, goal, unread_ms);
+        let (mut pace, mut tempo) = choose_pace(tracks, goal, now..end, hop, reading);
+
+        // Continue for as many ticks as fill the missing time at the slowest speed.
+        let missing_ms = reading.minimum_ms - pace.duration_ms();
         if missing_ms >= 1.0 && keeps_moving && goal != Goal::Undecided {
-            end = overrun(tracks, goal, end, (missing_ms / CRAWL_MS * hop as f64).ceil() as Tick);
-            (pace, tempo) = plan(end);
+            let extra = (missing_ms / CRAWL_MS * hop as f64).ceil() as Tick;
+            end = overrun(tracks, goal, end, extra);
+            (pace, tempo) = choose_pace(tracks, goal, now..end, hop, reading);
         }
-        let duration_ms = pace.duration_ms().max(minimum_ms);
+        let duration_ms = pace.duration_ms().max(reading.minimum_ms);
+
         // An outcome that is already shown stays.
-        let vacancy = expiry.filter(|expiry| *expiry > now || unread_ms > 0.0);
+        let vacancy = reading.expiry.filter(|expiry| *expiry > now || unread_ms > 0.0);
         let has_brief_vacancy = matches!(goal, Goal::Beat(_))
             && vacancy.is_some_and(|start| duration_ms - pace.elapsed_at(start) < VACANCY_MS_MIN);
         Some(Self {
