@@ -265,71 +265,113 @@ impl Sentence {
     }
 }
 
-/// Lists the sentences of the event that was just added to `log`.
+/// Lists the sentences of the event that was just added to `log`: its action, its rules, what a
+/// client sends, and its violations. A receipt, a setback or a drop only fills in for missing ones.
 pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sentence> {
     // A script with an opening has a story. Generic sentences would only distract from its rules.
     let has_story = world.setup().protocol.opening().is_some();
-    // A message to oneself is bookkeeping, and has no flight during which to read about it.
-    if !has_story
-        && log.echoes_sentence(event.number)
+    if !has_story && is_bookkeeping(event, log) {
+        return Vec::new();
+    }
+    let Some(entry) = log.get(event.number) else { return Vec::new() };
+    let narrator = Narrator { event, entry, log, world, has_story };
+
+    let mut all = narrator.action_and_rules();
+    if all.is_empty() && !has_story {
+        all.extend(narrator.receipt());
+    }
+    if !matches!(event.kind, EventKind::Action(_)) {
+        if let Some(text) = request_text(event, world) {
+            all.push(narrator.sentence(Kind::Dequeue, entry.owner, text));
+        }
+        if let Some(text) = retry_text(event, log, world) {
+            all.push(narrator.sentence(Kind::Retry, entry.owner, text));
+        }
+    }
+    if all.is_empty() {
+        all.extend(narrator.setback_or_drop());
+    }
+    for (_, text) in &event.violations {
+        all.push(narrator.sentence(Kind::Violation, Owner::Protocol, *text));
+    }
+    all
+}
+
+/// True for a node's message to itself with no notable effect. It has no flight during which to
+/// read about it.
+fn is_bookkeeping(event: &Event, log: &EventLog) -> bool {
+    log.echoes_sentence(event.number)
         && !event.has_marker()
         && !event.rules.iter().any(|fired| fired.rule.is_essential())
         && !opens_prompt(event)
-    {
-        return Vec::new();
+}
+
+/// Writes the sentences of one event.
+struct Narrator<'a> {
+    event: &'a Event,
+    entry: &'a Entry,
+    log: &'a EventLog,
+    world: &'a World,
+    has_story: bool,
+}
+
+impl Narrator<'_> {
+    fn sentence(&self, kind: Kind, owner: Owner, text: Text) -> Sentence {
+        let sentence = Sentence::at_node(self.event, self.entry, kind, owner, text);
+        Sentence { is_authored: self.has_story, ..sentence }
     }
-    let meta = world.setup().protocol.meta();
-    let Some(entry) = log.get(event.number) else { return Vec::new() };
-    let inherited = entry.owner;
-    let sentence = |kind, owner, text| Sentence {
-        is_authored: has_story,
-        ..Sentence::at_node(event, entry, kind, owner, text)
-    };
-    let mut all = Vec::new();
-    // A retransmission is routine, unless it explains why a message that the user dropped returns.
-    let answers_drop = !event.rules.is_empty() && log.answers_drop(entry);
-    let rules = narrated_rules(event, world, answers_drop);
-    // A script's own rule states its command better than the generic sentence does.
-    let states_command = is_command(event, world) && event.rejection.is_none() && !rules.is_empty();
-    if let (EventKind::Action(action), false) = (&event.kind, states_command) {
-        let text = action_text(action, event, world);
-        let owner = requester(action).filter(|_| !inherited.is_user()).unwrap_or(inherited);
-        if let Some(text) = text {
-            let request = Request::of(event, world);
-            all.push(Sentence { request, ..sentence(Kind::Intervention, owner, text) });
+
+    /// The sentence of the event's action, if any, and one for each narrated rule.
+    fn action_and_rules(&self) -> Vec<Sentence> {
+        let Self { event, entry, log, world, .. } = *self;
+        // A retransmission is routine, unless it explains why a message that the user dropped
+        // returns.
+        let answers_drop = !event.rules.is_empty() && log.answers_drop(entry);
+
+        let mut all = Vec::new();
+        for fired in narrated_rules(event, world, answers_drop) {
+            let (kind, owner) = classify(fired, event, log.named_owner(&fired.text), entry.owner);
+            let RuleInfo { id, source, is_minor, .. } = *fired.rule;
+            let rule = if is_minor && answers_drop { None } else { Some(fired.rule) };
+            all.push(Sentence { id, source, rule, ..self.sentence(kind, owner, fired.text) });
         }
+
+        // A script's own rule states its command better than the generic sentence does.
+        let is_accepted_command = is_command(event, world) && event.rejection.is_none();
+        if is_accepted_command && let Some(first_rule) = all.first_mut() {
+            first_rule.kind = Kind::Intervention;
+        } else if let Some(action) = self.action() {
+            all.insert(0, action);
+        }
+        all
     }
-    for fired in rules {
-        let (kind, owner) = classify(fired, event, log.named_owner(&fired.text), inherited);
-        let kind = if states_command && all.is_empty() { Kind::Intervention } else { kind };
-        let RuleInfo { id, source, is_minor, .. } = *fired.rule;
-        let rule = if is_minor && answers_drop { None } else { Some(fired.rule) };
-        all.push(Sentence { id, source, rule, ..sentence(kind, owner, fired.text) });
+
+    fn action(&self) -> Option<Sentence> {
+        let EventKind::Action(action) = &self.event.kind else { return None };
+        let text = action_text(action, self.event, self.world)?;
+        let owner = match self.entry.owner {
+            user @ Owner::User(_) => user,
+            inherited => requester(action).unwrap_or(inherited),
+        };
+        let request = Request::of(self.event, self.world);
+        Some(Sentence { request, ..self.sentence(Kind::Intervention, owner, text) })
     }
-    // A script may declare few rules or none, so its other messages speak for themselves.
-    if let EventKind::Received { message, packet, .. } = &event.kind
-        && !has_story
-        && all.is_empty()
-        && let Some(text) = receipt_text(*message, packet, world)
-    {
-        let id = packet.kind_id(meta);
-        all.push(Sentence { id, ..sentence(Kind::Rule, inherited, text) });
+
+    /// A script may declare few rules or none, so its other messages speak for themselves.
+    fn receipt(&self) -> Option<Sentence> {
+        let EventKind::Received { message, packet, .. } = &self.event.kind else { return None };
+        let text = receipt_text(*message, packet, self.world)?;
+        let id = packet.kind_id(self.world.setup().protocol.meta());
+        Some(Sentence { id, ..self.sentence(Kind::Rule, self.entry.owner, text) })
     }
-    if !matches!(event.kind, EventKind::Action(_)) {
-        all.extend(request_text(event, world).map(|text| sentence(Kind::Dequeue, inherited, text)));
-        let retry = retry_text(event, log, world);
-        all.extend(retry.map(|text| sentence(Kind::Retry, inherited, text)));
+
+    fn setback_or_drop(&self) -> Option<Sentence> {
+        if let Some((owner, text)) = setback(self.event, self.world) {
+            return Some(self.sentence(Kind::Rule, owner, text));
+        }
+        let text = drop_text(self.event, self.log)?;
+        Some(self.sentence(Kind::Loss, Owner::Protocol, text))
     }
-    if all.is_empty() {
-        all.extend(match setback(event, world) {
-            Some((owner, text)) => Some(sentence(Kind::Rule, owner, text)),
-            None => drop_text(event, log).map(|text| sentence(Kind::Loss, Owner::Protocol, text)),
-        });
-    }
-    for (_, text) in &event.violations {
-        all.push(sentence(Kind::Violation, Owner::Protocol, *text));
-    }
-    all
 }
 
 /// The rules of an event that may get a sentence.
