@@ -70,6 +70,17 @@ pub(super) enum Trigger {
 }
 
 impl Trigger {
+    fn of(event: &Event) -> Self {
+        match (&event.kind, event.location) {
+            (EventKind::Received { message, .. }, _) => Self::Message(*message),
+            (EventKind::Lost(lost), _) => Self::Message(lost.message),
+            (EventKind::Written, _) => Self::DiskWrite,
+            (EventKind::Fired(code), Some(node)) => Self::Timer(node, *code),
+            (EventKind::ClientTimeout, Some(client)) => Self::ClientTimeout(client),
+            _ => Self::Other,
+        }
+    }
+
     /// True if the event happens at a client.
     pub(super) const fn is_at_client(self) -> bool {
         match self {
@@ -319,43 +330,33 @@ impl EventLog {
     /// Appends the next event. `world` is the state at any time after it.
     pub(super) fn push(&mut self, event: &Event, world: &World) {
         let tick = event.timestamp.tick;
-        let (trigger, parent) = match (&event.kind, event.location) {
-            (EventKind::Received { message, .. }, _) => (Trigger::Message(*message), event.cause),
-            (EventKind::Lost(lost), _) => (Trigger::Message(lost.message), event.cause),
-            (EventKind::Written, _) => (Trigger::DiskWrite, event.cause),
-            (EventKind::Fired(code), Some(node)) => (Trigger::Timer(node, *code), 0),
-            (EventKind::ClientTimeout, Some(client)) => (Trigger::ClientTimeout(client), 0),
-            _ => (Trigger::Other, 0),
+        let trigger = Trigger::of(event);
+        let parent = match trigger {
+            Trigger::Message(_) | Trigger::DiskWrite => event.cause,
+            Trigger::Timer(..) | Trigger::ClientTimeout(_) | Trigger::Other => 0,
         };
-        let mut named = event.rules.iter().find_map(|fired| self.named_owner(&fired.text));
+
+        // An event that names no owner serves that of its parent.
+        let (owner, inherited_hops) = match self.direct_owner(event, world) {
+            Some(owner) => (owner, 0),
+            None => self.inherited_owner(parent, trigger).unwrap_or((Owner::Protocol, 0)),
+        };
         for message in &event.sent {
-            let Some(owner) = Owner::of_packet(&message.packet, world) else { continue };
-            match &message.packet {
-                Packet::Request(request) => self.requests.push((tick, request.command, owner)),
-                Packet::Reply(reply) if matches!(reply.outcome, Outcome::Redirect(_)) => continue,
-                _ => {}
+            if let Packet::Request(request) = &message.packet
+                && let Some(owner) = Owner::of_packet(&message.packet, world)
+            {
+                self.requests.push((tick, request.command, owner));
             }
-            // One event can answer a batch of requests.
-            named = named.filter(|named| named.is_user()).or(Some(owner));
         }
-        if is_command(event, world) {
-            named = Some(Owner::Command(event.number));
-        }
-        let inherited = self.get(parent).map(|parent| {
-            (parent.owner, parent.inherited_hops + u8::from(trigger != Trigger::DiskWrite))
-        });
-        let inherited = inherited.filter(|(owner, hops)| match owner {
-            Owner::Command(_) => *hops <= COMMAND_HOPS_MAX,
-            _ => *hops <= INHERITED_HOPS_MAX,
-        });
-        let (owner, inherited_hops) =
-            named.map(|owner| (owner, 0)).or(inherited).unwrap_or((Owner::Protocol, 0));
+
         let sent = event.sent.iter().map(|message| Flight {
             id: message.message,
             arrives_at: message.arrives_at,
             owner: Owner::of_packet(&message.packet, world).unwrap_or(owner),
             receipt: Prominence::Routine,
         });
+
+        // These two carry over from the previous event, unless an action changes them.
         let hop = match (&event.kind, self.entries.back()) {
             (EventKind::Action(Action::SetNetwork(NetworkChange::Delay(min, max))), _) => {
                 hop((*min, *max))
@@ -367,6 +368,7 @@ impl EventLog {
             EventKind::Action(action) if is_stage_direction(action) => event.number,
             _ => self.entries.back().map_or(0, |previous| previous.last_direction),
         };
+
         self.entries.push_back(Entry {
             number: event.number,
             tick,
@@ -384,6 +386,39 @@ impl EventLog {
             inherited_hops,
             prominence: Prominence::Routine,
         });
+    }
+
+    /// The owner that an event itself names: as a command, in a rule, or by sending a request or a
+    /// response other than a redirect. One event can answer a batch of requests, so the first of
+    /// the user's counts, or else the last.
+    fn direct_owner(&self, event: &Event, world: &World) -> Option<Owner> {
+        if is_command(event, world) {
+            return Some(Owner::Command(event.number));
+        }
+        let mut owner = event.rules.iter().find_map(|fired| self.named_owner(&fired.text));
+        for message in &event.sent {
+            if owner.is_some_and(Owner::is_user) {
+                break;
+            }
+            let is_redirect = matches!(&message.packet, Packet::Reply(reply)
+                if matches!(reply.outcome, Outcome::Redirect(_)));
+            if !is_redirect {
+                owner = Owner::of_packet(&message.packet, world).or(owner);
+            }
+        }
+        owner
+    }
+
+    /// The owner of event `parent`, and the number of messages along which it has been inherited.
+    /// `None` once that number exceeds its limit.
+    fn inherited_owner(&self, parent: u64, trigger: Trigger) -> Option<(Owner, u8)> {
+        let parent = self.get(parent)?;
+        let hops = parent.inherited_hops + u8::from(trigger != Trigger::DiskWrite);
+        let hops_max = match parent.owner {
+            Owner::Command(_) => COMMAND_HOPS_MAX,
+            _ => INHERITED_HOPS_MAX,
+        };
+        (hops <= hops_max).then_some((parent.owner, hops))
     }
 
     /// Raises the prominence of the messages that an event receives and sends.
