@@ -105,10 +105,37 @@ fn lessons(language: Language) -> Vec<Document> {
     found.chain(examples_of(CatalogExample::COURSE)).map(|it| lesson(it, language)).collect()
 }
 
+/// A lesson's first paragraph is its overview, and each step adds one.
 fn lesson(example: CatalogExample, language: Language) -> Document {
-    let (protocol, report) = (Entry::find(example.group), report(example));
+    let (context, importance) = lesson_context(example, language);
+    let title = example.title().as_str(language);
+
+    let mut paragraphs = vec![lesson_overview(example, language)];
+    let topics = Entry::find(example.group).and_then(Entry::topic).into_iter();
+    let mut keywords =
+        Vec::from_iter(of_document(topics.flat_map(|topic| topic.keywords.split(','))));
+    for step in steps(example) {
+        keywords.push((paragraphs.len(), step.heading.as_str(language)));
+        let parts = [&step.heading, &step.text, &step.details];
+        paragraphs.push(parts.map(|part| part.as_str(language)).join("\n"));
+    }
+
+    let incident = report(example).into_iter();
+    let names = incident.flat_map(|incident| [incident.report.system, incident.report.number]);
+    Document {
+        synonyms: of_document(names).chain(example.keywords()).collect(),
+        keywords,
+        protocols: example.protocols().filter(|id| Entry::find(id).is_some()).collect(),
+        importance,
+        lesson: Some(example),
+        ..document(lesson_link(example, None), title, &context, paragraphs)
+    }
+}
+
+/// The context and the importance of a lesson, which depend on what it belongs to.
+fn lesson_context(example: CatalogExample, language: Language) -> (String, f32) {
     let kind = tr!(language, "Lesson");
-    let (context, importance) = match protocol {
+    match Entry::find(example.group) {
         Some(protocol) => {
             let importance =
                 if example.listing == Listing::Essential { FIRST_LESSON } else { LESSON };
@@ -118,26 +145,20 @@ fn lesson(example: CatalogExample, language: Language) -> Document {
             (tr!(language, "Course" as site).to_owned(), LESSON)
         }
         None => (kind.to_owned(), FURTHER),
-    };
-    let mut overview = vec![example.summary().as_str(language)];
-    overview.extend(example.try_lesson().map(|it| it.takeaway.as_str(language)));
-    overview
-        .extend(report.iter().flat_map(|it| [it.summary, it.rule]).map(|it| it.as_str(language)));
-    let texts = steps(example).iter().map(|step| {
-        [&step.heading, &step.text, &step.details].map(|it| it.as_str(language)).join("\n")
-    });
-    let topic = protocol.and_then(Entry::topic).into_iter().flat_map(|it| it.keywords.split(','));
-    let headings = steps(example).iter().map(|step| step.heading.as_str(language));
-    let names = report.into_iter().flat_map(|it| [it.report.system, it.report.number]);
-    let (link, title) = (lesson_link(example, None), example.title().as_str(language));
-    Document {
-        synonyms: of_document(names).chain(example.keywords()).collect(),
-        keywords: of_document(topic).chain((1..).zip(headings)).collect(),
-        protocols: example.protocols().filter(|id| Entry::find(id).is_some()).collect(),
-        importance,
-        lesson: Some(example),
-        ..document(link, title, &context, [overview.join("\n")].into_iter().chain(texts))
     }
+}
+
+/// A lesson's summary and takeaway, and those of the incident that it replays.
+fn lesson_overview(example: CatalogExample, language: Language) -> String {
+    let mut lines = vec![example.summary().as_str(language)];
+    if let Some(lesson) = example.try_lesson() {
+        lines.push(lesson.takeaway.as_str(language));
+    }
+    if let Some(incident) = report(example) {
+        lines.push(incident.summary.as_str(language));
+        lines.push(incident.rule.as_str(language));
+    }
+    lines.join("\n")
 }
 
 pub(crate) fn steps(example: CatalogExample) -> &'static [LessonStep] {
