@@ -44,6 +44,15 @@ struct Solution {
     tick: Tick,
 }
 
+impl Solution {
+    /// Records the actions that solved the exercise at `tick`, unless the best has fewer.
+    fn keep_shortest(best: &mut Option<Self>, actions: &[ScheduledAction], tick: Tick) {
+        if best.as_ref().is_none_or(|best| actions.len() <= best.actions.len()) {
+            *best = Some(Self { actions: actions.to_vec(), tick });
+        }
+    }
+}
+
 /// The result of the student's actions, up to some time after the playback position.
 struct Forecast {
     grade: Judgment,
@@ -115,12 +124,14 @@ fn use_forecast(
 #[component]
 pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let sim = use_simulator();
-    let (assignment, clock) = (&props.assignment, sim.session.now().clock);
+    let assignment = &props.assignment;
+    let clock = sim.session.now().clock;
     let actions = sim.session.read(|session| session.timeline().branch().actions().to_vec());
     let forecast = use_forecast(&sim, assignment, &actions);
     use_exercise_limits(&sim, assignment);
     let best_solution = use_mut_ref(|| None::<Solution>);
     let shows_hint = use_state_eq(|| false);
+
     let Some(exercise) = &assignment.exercise else { return Html::default() };
     let Some(forecast @ Forecast { grade, .. }) = forecast.as_deref().and_then(Option::as_ref)
     else {
@@ -128,44 +139,26 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
             <div class="task-status stack is-compact">{ tr!(sim, "Grading…") }</div>
         };
     };
-    let student_actions = exercise.student_actions(&actions);
+
+    // The grade looks ahead, but a solution counts only once playback has reached it.
     let solved_at = grade.solved_at().filter(|tick| *tick <= clock);
     let mut best_solution = best_solution.borrow_mut();
-    if let Some(tick) = solved_at
-        && best_solution.as_ref().is_none_or(|best| grade.actions.len() <= best.actions.len())
-    {
-        *best_solution = Some(Solution { actions: grade.actions.clone(), tick });
+    if let Some(tick) = solved_at {
+        Solution::keep_shortest(&mut best_solution, &grade.actions, tick);
     }
-    let (hint, is_hint_shown) = (&exercise.authored_goal.hint, *shows_hint);
-    let meta = sim.session.read(Session::meta);
+    let solution = best_solution.as_ref();
+
+    let student_actions = exercise.student_actions(&actions);
     let counted_actions = if solved_at.is_some() { &grade.actions } else { student_actions };
-    // An exercise stays paused after an action, so that a student can combine several.
-    let awaits_play = best_solution.is_none()
-        && !sim.is_playing()
-        && !sim.session.read(Session::is_manual)
-        && student_actions.last().is_some_and(|action| action.at.tick == clock);
+    let hint = &exercise.authored_goal.hint;
+    let is_hint_shown = *shows_hint;
     html! {
         <>
-            if student_actions.is_empty() && best_solution.is_none() {
+            if student_actions.is_empty() && solution.is_none() {
                 { how_to_act(&sim, &exercise.authored_goal.limits) }
             }
-            <div class="task-status stack is-compact">
-                if let Some(solution) = &*best_solution {
-                    { success_message(&sim, exercise, solution) }
-                    if let Some(caveat) = grade.caveat {
-                        <p class="faint">{ caveat.render(sim.language()) }</p>
-                    }
-                    { question_link(&sim, assignment) }
-                }
-                if let Some(reason) =
-                    unsolved_reason(&sim, assignment, exercise, forecast, student_actions)
-                {
-                    { reason }
-                } else if awaits_play {
-                    <p>{ tr!(sim, "Press Play to see the effect.") }</p>
-                }
-            </div>
-            if let Some(Solution { actions, tick }) = &*best_solution {
+            { task_status(&sim, assignment, exercise, forecast, student_actions, solution) }
+            if let Some(Solution { actions, tick }) = solution {
                 <SolutionActions onshow={props.onsolved.clone()}>
                     <SolvedExercise assignment={assignment.clone()} actions={actions.clone()}
                         tick={*tick} />
@@ -177,10 +170,7 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
                 <p class="faint">{ sim.tr(control_note(solved_at.is_some())) }</p>
             }
             { limits_line(sim.language(), exercise) }
-            <p class="last-action">
-                { counted_actions.last()
-                    .map(|it| describe_action(&it.action, meta).render(sim.language())) }
-            </p>
+            { last_action(&sim, counted_actions) }
             <div class="buttons">
                 { undo_buttons(&sim, assignment, exercise.start, student_actions) }
                 if !hint.is_empty() {
@@ -192,11 +182,52 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
             if is_hint_shown {
                 <Announce text={hint.clone()} />
             }
-            if is_hint_shown && best_solution.is_none() {
+            if is_hint_shown && solution.is_none() {
                 { question_link(&sim, assignment) }
             }
         </>
     }
+}
+
+/// Reports the best solution so far, and why the current attempt has failed or what it waits for.
+fn task_status(
+    sim: &SimulatorContext,
+    assignment: &Rc<Assignment>,
+    exercise: &Exercise,
+    forecast: &Forecast,
+    actions: &[ScheduledAction],
+    solution: Option<&Solution>,
+) -> Html {
+    html! {
+        <div class="task-status stack is-compact">
+            if let Some(solution) = solution {
+                { success_message(sim, exercise, solution) }
+                if let Some(caveat) = forecast.grade.caveat {
+                    <p class="faint">{ caveat.render(sim.language()) }</p>
+                }
+                { question_link(sim, assignment) }
+            }
+            if let Some(reason) = unsolved_reason(sim, assignment, exercise, forecast, actions) {
+                { reason }
+            } else if solution.is_none() && awaits_play(sim, actions) {
+                <p>{ tr!(sim, "Press Play to see the effect.") }</p>
+            }
+        </div>
+    }
+}
+
+/// An exercise stays paused after an action, so that a student can combine several.
+fn awaits_play(sim: &SimulatorContext, actions: &[ScheduledAction]) -> bool {
+    let clock = sim.session.now().clock;
+    let has_just_acted = actions.last().is_some_and(|action| action.at.tick == clock);
+    has_just_acted && !sim.is_playing() && !sim.session.read(Session::is_manual)
+}
+
+fn last_action(sim: &SimulatorContext, actions: &[ScheduledAction]) -> Html {
+    let meta = sim.session.read(Session::meta);
+    let text =
+        actions.last().map(|last| describe_action(&last.action, meta).render(sim.language()));
+    html! { <p class="last-action">{ text }</p> }
 }
 
 #[derive(Properties, PartialEq)]
