@@ -6,8 +6,8 @@
 use quorate_core::{Argument, text};
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::{
-    AttrValue, Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, classes,
-    component, html, use_effect, use_effect_with, use_node_ref, use_state_eq,
+    AttrValue, Callback, Event, Html, InputEvent, NodeRef, Properties, TargetCast, UseStateHandle,
+    classes, component, hook, html, use_effect, use_effect_with, use_node_ref, use_state_eq,
 };
 
 use crate::platform::browser::{ScrollAlignment, scroll_into_view};
@@ -87,55 +87,23 @@ pub(crate) struct ValidatedFieldProps {
     pub(crate) onchange: Callback<String>,
 }
 
-/// A single-line text field with validation.
+/// A single-line text field with validation. What the user types remains a draft until it is
+/// both valid and committed, and only then reaches the parent.
 #[component]
 pub(crate) fn ValidatedField(props: &ValidatedFieldProps) -> Html {
     let draft = use_state_eq(|| None::<String>);
     let input = use_node_ref();
-    let validate = {
-        let (input, is_valid, error) = (input.clone(), props.is_valid.clone(), props.error.clone());
-        move || {
-            let input = input.cast::<HtmlInputElement>()?;
-            input.set_custom_validity(if is_valid.emit(input.value()) { "" } else { &error });
-            Some(input.value())
-        }
-    };
-    // Validate at once, because a busy page may not render before the form is submitted.
-    let oninput = {
-        let (draft, validate) = (draft.setter(), validate.clone());
-        move |_: InputEvent| draft.set(validate())
-    };
-    use_effect(move || _ = validate());
-    let onchange = {
-        let (draft, value) = (draft.setter(), props.value.clone());
-        let (is_valid, onchange) = (props.is_valid.clone(), props.onchange.clone());
-        Callback::from(move |event: Event| {
-            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            let text = input.value();
-            if is_valid.emit(text.clone()) {
-                draft.set(None);
-                if text.trim() != value {
-                    onchange.emit(text);
-                }
-            }
-        })
-    };
+    let oninput = use_form_validation(props, &input, &draft);
+    let onchange = commit_if_valid(props, &draft);
+
     let text = (*draft).clone().unwrap_or_else(|| props.value.clone());
-    let is_malformed = !props.is_valid.emit(text.clone());
-    // The error changes with the valid range. A rejected text that now fits must not just look
-    // accepted.
-    let accepted = (*draft).clone().filter(|_| !is_malformed);
-    let (set_draft, commit) = (draft.setter(), props.onchange.clone());
-    use_effect_with(props.error.clone(), move |_| {
-        if let Some(text) = accepted {
-            set_draft.set(None);
-            commit.emit(text);
-        }
-    });
-    let error = if is_malformed { Some(&props.error) } else { props.rejection.as_ref() };
+    let is_valid = props.is_valid.emit(text.clone());
+    use_commit_on_new_range(props, &draft, is_valid);
+
+    let error = if is_valid { props.rejection.as_ref() } else { Some(&props.error) };
     let field = use_node_ref();
     use_effect_with((field.clone(), error.is_some()), |(field, has_error)| {
-        if let Some(field) = field.cast::<Element>().filter(|_| *has_error) {
+        if *has_error && let Some(field) = field.cast::<Element>() {
             scroll_error_into_view(&field);
         }
     });
@@ -158,6 +126,61 @@ pub(crate) fn ValidatedField(props: &ValidatedFieldProps) -> Html {
             }
         </label>
     }
+}
+
+/// The text that the user has typed but not committed.
+type Draft = UseStateHandle<Option<String>>;
+
+/// Keeps the browser from submitting a form while the input is invalid. Returns the input handler,
+/// which also updates the draft.
+#[hook]
+fn use_form_validation(
+    props: &ValidatedFieldProps,
+    input: &NodeRef,
+    draft: &Draft,
+) -> Callback<InputEvent> {
+    let (input, is_valid, error) = (input.clone(), props.is_valid.clone(), props.error.clone());
+    let validate = move || {
+        let input = input.cast::<HtmlInputElement>()?;
+        input.set_custom_validity(if is_valid.emit(input.value()) { "" } else { &error });
+        Some(input.value())
+    };
+    let validate_after_render = validate.clone();
+    use_effect(move || _ = validate_after_render());
+
+    // Validate at once, because a busy page may not render before the form is submitted.
+    let draft = draft.setter();
+    Callback::from(move |_: InputEvent| draft.set(validate()))
+}
+
+/// Returns the change handler. A valid text ends the draft, and reaches the parent if it is new.
+fn commit_if_valid(props: &ValidatedFieldProps, draft: &Draft) -> Callback<Event> {
+    let (draft, value) = (draft.setter(), props.value.clone());
+    let (is_valid, onchange) = (props.is_valid.clone(), props.onchange.clone());
+    Callback::from(move |event: Event| {
+        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        let text = input.value();
+        if is_valid.emit(text.clone()) {
+            draft.set(None);
+            if text.trim() != value {
+                onchange.emit(text);
+            }
+        }
+    })
+}
+
+/// Commits a draft that fits a new valid range, so that it does not just look accepted. A new range
+/// is recognized by its error message.
+#[hook]
+fn use_commit_on_new_range(props: &ValidatedFieldProps, draft: &Draft, is_valid: bool) {
+    let valid_draft = if is_valid { (**draft).clone() } else { None };
+    let (draft, onchange) = (draft.setter(), props.onchange.clone());
+    use_effect_with(props.error.clone(), move |_| {
+        if let Some(text) = valid_draft {
+            draft.set(None);
+            onchange.emit(text);
+        }
+    });
 }
 
 /// Scrolls the side panel just far enough to show the error at the bottom of a field.
