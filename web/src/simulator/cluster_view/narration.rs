@@ -1,8 +1,8 @@
 //! The latest sentences about the run.
 
-use quorate_core::{Text, phrase, tr};
+use quorate_core::{Phrase, Text, phrase, tr};
 use quorate_player::{Line, Lull, Player, Session};
-use yew::{Html, classes, component, html, use_node_ref};
+use yew::{Html, NodeRef, classes, component, html, use_node_ref};
 
 use super::skip::SkipButton;
 use super::{has_toolbar, outcome};
@@ -30,29 +30,25 @@ pub(crate) fn Narration() -> Html {
 pub(crate) fn Sentences() -> Html {
     let sim = use_simulator();
     let lines = sim.session.read(|session| session.narration(sim.is_playing()));
-    let (list, outcome) = (use_node_ref(), sim.player(|it| it.outcome(sim.session.side())));
-    let warning = sim.player(|it| it.warning(sim.session.side()));
+    let list = use_node_ref();
+    let outcome = sim.player(|player| player.outcome(sim.session.side()));
+    let warning = sim.player(|player| player.warning(sim.session.side()));
+    let results = sim.session.read(Session::unread_results);
+
+    // The outcome, if any, is the last line, and the latest sentences fill the rest of the room.
+    let room = if results.is_empty() { SENTENCES_MAX - usize::from(warning.is_some()) } else { 1 };
+    let shown_count = room - usize::from(outcome.is_some());
+    let shown = &lines[lines.len().saturating_sub(shown_count)..];
+    let sentences = shown.iter().enumerate().map(|(index, line)| {
+        let is_latest = outcome.is_none() && index + 1 == shown.len();
+        sentence(&sim, line, is_latest)
+    });
+
     // The home page has its own buttons for every repair.
     let next = match &outcome {
         Some(outcome) if !sim.app.shows_home() => outcome.next.clone(),
         _ => None,
     };
-    let placeholder = if sim.takes_proposals() {
-        phrase!("No value has been proposed yet.")
-    } else if sim.is_playing() || sim.session.now().clock > 0 {
-        phrase!("No narrated events yet.")
-    } else {
-        phrase!("No events yet. Press Play to start.")
-    };
-    let shows_lull = sim.is_playing() && !has_playback_bar(&sim);
-    let lull = if shows_lull { sim.player(Player::lull) } else { None };
-    let count = lines.len() + usize::from(outcome.is_some());
-    let results = sim.session.read(Session::unread_results);
-    let room = if results.is_empty() { SENTENCES_MAX - usize::from(warning.is_some()) } else { 1 };
-    // A comparison has one button for both runs.
-    let can_skip = sim.session.side() == Side::First && sim.player(Player::can_skip_to_outcome);
-    let sentences = lines.iter().zip(1..).skip(count.saturating_sub(room));
-    let sentences = sentences.map(|(line, at)| sentence(&sim, line, at == count));
     html! {
         <>
             <div class="sentences" tabindex="-1" ref={list.clone()}>
@@ -66,24 +62,46 @@ pub(crate) fn Sentences() -> Html {
                 if let Some(outcome) = &outcome {
                     { outcome::headline(&sim, outcome, "run-outcome") }
                 } else if lines.is_empty() {
-                    <p class="is-empty">{ sim.tr(placeholder) }</p>
+                    <p class="is-empty">{ sim.tr(placeholder(&sim)) }</p>
                 }
             </div>
             // An `if` keeps its place when it is empty, so Yew keeps the focused element above.
             if let Some(button) = next.and_then(|next| outcome::button(&sim, next, &list)) {
                 { button }
             }
-            <div class="pace-row flex-row">
-                if let Some(Lull::FastForward(text)) = lull {
-                    <p class="lull flex-row">
-                        { icon(Icon::FastForward) }{ text.render(sim.language()) }
-                    </p>
-                }
-                if can_skip {
-                    <SkipButton sentences={list} />
-                }
-            </div>
+            { pace_row(&sim, list) }
         </>
+    }
+}
+
+/// The text that stands in for the sentences until there is one.
+fn placeholder(sim: &SimulatorContext) -> &'static Phrase<0> {
+    if sim.takes_proposals() {
+        phrase!("No value has been proposed yet.")
+    } else if sim.is_playing() || sim.session.now().clock > 0 {
+        phrase!("No narrated events yet.")
+    } else {
+        phrase!("No events yet. Press Play to start.")
+    }
+}
+
+/// Says that the run is fast-forwarding, and offers to skip to the outcome.
+fn pace_row(sim: &SimulatorContext, sentences: NodeRef) -> Html {
+    let shows_lull = sim.is_playing() && !has_playback_bar(sim);
+    let lull = if shows_lull { sim.player(Player::lull) } else { None };
+    // A comparison has one button for both runs.
+    let can_skip = sim.session.side() == Side::First && sim.player(Player::can_skip_to_outcome);
+    html! {
+        <div class="pace-row flex-row">
+            if let Some(Lull::FastForward(text)) = lull {
+                <p class="lull flex-row">
+                    { icon(Icon::FastForward) }{ text.render(sim.language()) }
+                </p>
+            }
+            if can_skip {
+                <SkipButton {sentences} />
+            }
+        </div>
     }
 }
 
