@@ -40,71 +40,98 @@ const PARTITION_BUTTON_ID: &str = "partition";
 #[component]
 pub(crate) fn Toolbar() -> Html {
     let sim = use_simulator();
-    let is_partitioning = sim.app.run.tool == Tool::Cut;
+    // In embedded free play, the toolbar doubles as the page's header.
     let is_header = sim.app.presentation.is_embedded() && sim.is_free_play();
-    let has_check_tab = matches!(sim.app.route, Route::Simulator(_))
-        && !sim.app.presentation.is_embedded()
-        && !sim.app.run.is_editing;
-    let shows_faults = !has_command_toolbar(&sim);
-    let has_cuts = sim.session.read(|session| session.world().has_cuts());
-    let write = next_write(&sim);
     html! {
         <div class="stage-tools wrap-row" role="group" aria-label={tr!(sim, "Tools")}>
             if is_header && sim.second.is_none() {
                 <strong>{ sim.tr(sim.session.read(Session::meta).title) }</strong>
             }
-            <div class="tool-row">
-                if has_declared_commands(&sim) {
-                    <Deferred part={DeferredComponent::CommandBar} />
-                }
-                if let Some(write) = &write {
-                    { write_button(&sim, write) }
-                }
-                if shows_faults {
-                    <CrashLeaderButton />
-                }
-                if sim.allows(ActionKind::Cut) && (shows_faults || is_partitioning || has_cuts) {
-                    <PartitionButton />
-                }
-                if write.is_none() && has_request_button(&sim) {
-                    { menu_button(&sim, MenuTarget::Request(None)) }
-                }
-                if sim.can_start_again() {
-                    { start_again_button(&sim) }
-                }
-                if needs_setup_button(&sim) {
-                    { setup_button(&sim) }
-                }
-                { menu_button(&sim, MenuTarget::Cluster) }
-                if sim.is_free_play() && sim.can_undo() && !is_header {
-                    { undo_button(&sim) }
-                }
-                <RestartButton />
-            </div>
+            { tool_row(&sim, is_header) }
             if sim.app.previous_display_mode.is_some() {
                 { exit_button(&sim) }
             }
-            if !has_check_tab && !is_header && sim.mode() != Mode::Lesson {
-                <button type="button" class="tool-status" title={tr!(sim, "show all properties")}
-                    onclick={sim.dispatch_on_click(AppAction::ShowPanel(Panel::Properties))}>
-                    <CheckBadge />
-                </button>
+            if !is_header && needs_check_button(&sim) {
+                { check_button(&sim) }
             }
             if !sim.app.run.partition.is_empty() && sim.allows(ActionKind::Cut) {
                 <PartitionTools />
             }
-            if is_partitioning {
-                <p class="tool-help wrap-row">
-                    <span>
-                        { tr!(sim, "Draw a line between nodes.") }
-                        <span class="needs-keyboard">
-                            { " " }
-                            { tr!(sim, "Or mark one side with the arrow keys and M, then Enter.") }
-                        </span>
-                    </span>
-                </p>
+            if sim.app.run.tool == Tool::Cut {
+                { partition_help(&sim) }
             }
         </div>
+    }
+}
+
+/// Renders the buttons that act on the run.
+fn tool_row(sim: &SimulatorContext, is_header: bool) -> Html {
+    let write = next_write(sim);
+    // A script's commands replace the faults, but a partition can always be finished or healed.
+    let shows_faults = !has_command_toolbar(sim);
+    let shows_partition = shows_faults
+        || sim.app.run.tool == Tool::Cut
+        || sim.session.read(|session| session.world().has_cuts());
+    html! {
+        <div class="tool-row">
+            if has_declared_commands(sim) {
+                <Deferred part={DeferredComponent::CommandBar} />
+            }
+            if let Some(write) = &write {
+                { write_button(sim, write) }
+            }
+            if shows_faults {
+                <CrashLeaderButton />
+            }
+            if shows_partition && sim.allows(ActionKind::Cut) {
+                <PartitionButton />
+            }
+            if write.is_none() && has_request_button(sim) {
+                { menu_button(sim, MenuTarget::Request(None)) }
+            }
+            if sim.can_start_again() {
+                { start_again_button(sim) }
+            }
+            if needs_setup_button(sim) {
+                { setup_button(sim) }
+            }
+            { menu_button(sim, MenuTarget::Cluster) }
+            if sim.is_free_play() && sim.can_undo() && !is_header {
+                { undo_button(sim) }
+            }
+            <RestartButton />
+        </div>
+    }
+}
+
+/// True outside a lesson, if the page has no tab for the properties.
+fn needs_check_button(sim: &SimulatorContext) -> bool {
+    let has_check_tab = matches!(sim.app.route, Route::Simulator(_))
+        && !sim.app.presentation.is_embedded()
+        && !sim.app.run.is_editing;
+    !has_check_tab && sim.mode() != Mode::Lesson
+}
+
+fn check_button(sim: &SimulatorContext) -> Html {
+    html! {
+        <button type="button" class="tool-status" title={tr!(sim, "show all properties")}
+            onclick={sim.dispatch_on_click(AppAction::ShowPanel(Panel::Properties))}>
+            <CheckBadge />
+        </button>
+    }
+}
+
+fn partition_help(sim: &SimulatorContext) -> Html {
+    html! {
+        <p class="tool-help wrap-row">
+            <span>
+                { tr!(sim, "Draw a line between nodes.") }
+                <span class="needs-keyboard">
+                    { " " }
+                    { tr!(sim, "Or mark one side with the arrow keys and M, then Enter.") }
+                </span>
+            </span>
+        </p>
     }
 }
 
