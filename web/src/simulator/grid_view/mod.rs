@@ -18,7 +18,7 @@ use std::rc::Rc;
 use quorate_core::{Compartment, Phrase, Status, phrase, tr};
 use quorate_diagram::{GridCell, count_cells, with_mark_numbers};
 use quorate_player::{Mode, Player, Session};
-use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
+use yew::{Html, component, hook, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
 use crate::platform::browser::{PREFERS_DARK, use_drag, use_element_size, use_media_query};
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -44,35 +44,16 @@ pub(crate) fn GridView() -> Html {
     let prefers_dark = use_media_query(PREFERS_DARK);
     let drag = use_drag(&host);
     let preview = use_state_eq(|| None);
+
+    // A new run, node count or size needs a new layout of the cells.
     let nodes = sim.session.read(|session| session.world().processes().len());
     let deps = (sim.session.clone(), nodes, size, canvas.clone());
     let grid = use_memo(deps, |(_, nodes, size, canvas)| {
         RefCell::new(GridCanvas::new(*nodes, *size, canvas.clone()))
     });
     sim.session.read(|session| grid.borrow_mut().sync(session));
-
-    // The animation loop draws directly, without re-rendering components.
-    let renderer = sim.renderer.clone();
-    use_effect_with(Rc::as_ptr(&grid), {
-        let grid = SharedCanvas::clone(&grid);
-        move |_| {
-            let draw = move |session: &Session, may_skip| {
-                grid.borrow_mut().sync(session);
-                grid.borrow_mut().draw(may_skip);
-            };
-            renderer.set_grid_renderer(Some(Rc::new(draw)));
-            move || renderer.set_grid_renderer(None)
-        }
-    });
-    let theme = (sim.app.preferences.theme, prefers_dark);
-    let is_running = sim.player(Player::is_running);
-    use_effect_with((sim.now, Rc::as_ptr(&grid), theme, is_running), {
-        let grid = SharedCanvas::clone(&grid);
-        move |(_, _, theme, is_running)| {
-            grid.borrow_mut().set_theme(*theme);
-            grid.borrow_mut().draw(*is_running);
-        }
-    });
+    use_animation(&sim, &grid);
+    use_redraw(&sim, &grid, prefers_dark);
     use_shortcuts(&sim, &host);
 
     let is_operable = sim.has_operable_views();
@@ -98,18 +79,51 @@ pub(crate) fn GridView() -> Html {
                 { legend(&sim) }
                 <>{ for selected.clone().map(|(id, name)| stand_in(id, name)) }</>
             </div>
-            <p id="stage-help" hidden=true>
-                { tr!(
-                    sim,
-                    "Each cell is a node. Use the arrow keys to move between cells, Enter to open \
-                     a node's action menu, and Space to play or pause. With the Partition tool, \
-                     Enter splits the network in two.",
-                ) }
-            </p>
+            { keyboard_help(&sim) }
             if is_main && sim.app.run.menu.is_some() {
                 <Deferred part={DeferredComponent::ActionMenu} />
             }
         </>
+    }
+}
+
+/// Lets the animation loop draw directly, without re-rendering components.
+#[hook]
+fn use_animation(sim: &SimulatorContext, grid: &SharedCanvas) {
+    let renderer = sim.renderer.clone();
+    let grid = SharedCanvas::clone(grid);
+    use_effect_with(Rc::as_ptr(&grid), move |_| {
+        let draw = move |session: &Session, may_skip| {
+            grid.borrow_mut().sync(session);
+            grid.borrow_mut().draw(may_skip);
+        };
+        renderer.set_grid_renderer(Some(Rc::new(draw)));
+        move || renderer.set_grid_renderer(None)
+    });
+}
+
+/// Draws after a render in which the time, the canvas, the theme or the play state has changed.
+#[hook]
+fn use_redraw(sim: &SimulatorContext, grid: &SharedCanvas, prefers_dark: bool) {
+    let theme = (sim.app.preferences.theme, prefers_dark);
+    let is_running = sim.player(Player::is_running);
+    let grid = SharedCanvas::clone(grid);
+    use_effect_with((sim.now, Rc::as_ptr(&grid), theme, is_running), move |_| {
+        grid.borrow_mut().set_theme(theme);
+        grid.borrow_mut().draw(is_running);
+    });
+}
+
+fn keyboard_help(sim: &SimulatorContext) -> Html {
+    html! {
+        <p id="stage-help" hidden=true>
+            { tr!(
+                sim,
+                "Each cell is a node. Use the arrow keys to move between cells, Enter to open a \
+                 node's action menu, and Space to play or pause. With the Partition tool, Enter \
+                 splits the network in two.",
+            ) }
+        </p>
     }
 }
 
