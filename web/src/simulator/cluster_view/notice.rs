@@ -1,7 +1,7 @@
 //! Notification banners for seek progress, suspended runs and invalid scenario links.
 
 use gloo::timers::callback::Timeout;
-use quorate_core::{Argument, phrase, text, tr};
+use quorate_core::{Argument, Language, phrase, text, tr};
 use quorate_player::{Command, Mode, PendingSeek, Player, Session, StallReason};
 use yew::{Callback, Html, MouseEvent, component, hook, html, use_effect_with, use_state_eq};
 
@@ -18,65 +18,79 @@ const UNDO_HINT_MS: u32 = 8_000;
 #[component]
 pub(crate) fn NoticeBar() -> Html {
     let sim = use_simulator();
-    let language = sim.language();
-    let is_mismatch_dismissed = use_state_eq(|| false);
-    let dismiss_mismatch = is_mismatch_dismissed.setter().to_callback();
-    use_effect_with(sim.session.clone(), {
-        let dismiss_mismatch = dismiss_mismatch.clone();
-        move |_| dismiss_mismatch.emit(false)
-    });
-    let text = sim.app.notice.as_ref().map(|notice| match notice {
-        Notice::Rejected(requirement) => {
-            tr!(language, "Settings not applied. The run requires ").to_owned()
-                + requirement.render(language).as_str()
-        }
-        Notice::Text(text) => text.render(language),
-        Notice::Invalid(error) => {
-            format!(
-                "{} {}",
-                tr!(language, "Could not open this link. A new run was started instead."),
-                error.render(language)
-            )
-        }
-        Notice::Ignored(note) => note.render(language),
-        Notice::Warnings(all) => {
-            let first = all.first().map(|it| it.render(language)).unwrap_or_default();
-            match all.len().saturating_sub(1) {
-                0 => first,
-                count => tr!(language, "{first} ({count} more after you close this)"),
-            }
-        }
-    });
-    let next = match &sim.app.notice {
-        Some(Notice::Warnings(all)) if all.len() > 1 => Some(Notice::Warnings(all[1..].to_vec())),
-        _ => None,
-    };
-    let seeks = sim.session.sessions().filter_map(|it| it.read(Session::pending_seek));
-    let seek = seeks.filter(PendingSeek::is_long).last();
-    let reason = sim.session.sessions().find_map(|it| it.read(Session::stall_reason));
+    let mismatch = use_mismatch_warning(&sim);
     let undo_hint = use_undo_hint(&sim);
+
+    // In a comparison, either run may be seeking or suspended.
+    let seeks = sim.session.sessions().filter_map(|session| session.read(Session::pending_seek));
+    let seek = seeks.filter(PendingSeek::is_long).last();
+    let reason = sim.session.sessions().find_map(|session| session.read(Session::stall_reason));
     html! {
         <div class="notices">
             { seek.map(|seek| seek_progress(&sim, seek)).unwrap_or_default() }
             <div role="status">
                 { undo_hint }
                 { reason.map(|reason| suspension_notice(&sim, reason)).unwrap_or_default() }
-                if let Some(text) = text {
-                    { warning_banner(&sim, &text,
-                        sim.dispatch_on_click(AppAction::SetNotice(next))) }
+                if let Some(notice) = &sim.app.notice {
+                    { notice_banner(&sim, notice) }
                 }
-                if sim.player(Player::digest_differs) && !*is_mismatch_dismissed {
-                    { warning_banner(&sim, tr!(
-                        sim,
-                        "This replay differs from the run that the link recorded (digest \
-                         mismatch). Either Quorate has changed since the link was created, or the \
-                         link was edited.",
-                    ),
-                        dismiss_mismatch.reform(|_| true)) }
+                if let Some(mismatch) = mismatch {
+                    { mismatch }
                 }
             </div>
         </div>
     }
+}
+
+/// Renders the app's notice. Closing one of several warnings shows the next.
+fn notice_banner(sim: &SimulatorContext, notice: &Notice) -> Html {
+    let next = match notice {
+        Notice::Warnings(all) if all.len() > 1 => Some(Notice::Warnings(all[1..].to_vec())),
+        _ => None,
+    };
+    let onclose = sim.dispatch_on_click(AppAction::SetNotice(next));
+    warning_banner(sim, &notice_text(notice, sim.language()), onclose)
+}
+
+fn notice_text(notice: &Notice, language: Language) -> String {
+    match notice {
+        Notice::Rejected(requirement) => {
+            tr!(language, "Settings not applied. The run requires ").to_owned()
+                + requirement.render(language).as_str()
+        }
+        Notice::Text(text) => text.render(language),
+        Notice::Invalid(error) => {
+            let summary = tr!(language, "Could not open this link. A new run was started instead.");
+            format!("{summary} {}", error.render(language))
+        }
+        Notice::Ignored(note) => note.render(language),
+        Notice::Warnings(all) => {
+            let Some((first, rest)) = all.split_first() else { return String::new() };
+            let first = first.render(language);
+            match rest.len() {
+                0 => first,
+                count => tr!(language, "{first} ({count} more after you close this)"),
+            }
+        }
+    }
+}
+
+/// Warns that a replay differs from its link. A dismissal lasts until another run is opened.
+#[hook]
+fn use_mismatch_warning(sim: &SimulatorContext) -> Option<Html> {
+    let is_dismissed = use_state_eq(|| false);
+    let set_dismissed = is_dismissed.setter();
+    use_effect_with(sim.session.clone(), move |_| set_dismissed.set(false));
+    if *is_dismissed || !sim.player(Player::digest_differs) {
+        return None;
+    }
+
+    let text = tr!(
+        sim,
+        "This replay differs from the run that the link recorded (digest mismatch). Either Quorate \
+         has changed since the link was created, or the link was edited.",
+    );
+    Some(warning_banner(sim, text, is_dismissed.setter().to_callback().reform(|_| true)))
 }
 
 /// Says how to get back what the user has just replaced, until the next action.
