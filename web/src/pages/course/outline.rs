@@ -38,6 +38,13 @@ struct Practice {
     symbol: Icon,
 }
 
+/// What a week plays.
+struct Contents {
+    lessons: Vec<Entry>,
+    exercise: Option<Practice>,
+    lab: Option<Practice>,
+}
+
 pub(super) fn column_titles(
     checkbox: Html,
     title: &Text,
@@ -57,54 +64,70 @@ pub(super) fn column_titles(
 impl WeekRow<'_> {
     pub(super) fn render(self, language: Language) -> Html {
         let week = self.start.week;
+        let contents = self.contents(language);
         let is_open = **self.open_week == Some(week.number);
-        let onclick = self.open_week.setter().to_callback();
-        let onclick = onclick.reform(move |_| (!is_open).then_some(week.number));
-        let mut lessons = Entry::week(self.start, self.progress.completed, language);
-        lessons.retain(|it| it.symbol.is_none());
-        let exercise =
-            week.exercise().and_then(|it| self.practice(ActivityKind::Exercise, it.title.text()));
-        let lab = week.lab.as_ref().and_then(|it| {
-            self.practice(ActivityKind::LabStep, text!("Lab: {title}", title = it.title))
-        });
-        let title = week.title.as_str(language);
-        let is_omitted = self.teaching.as_ref().is_some_and(|it| !it.is_selected);
+        let is_omitted = self.teaching.as_ref().is_some_and(|teaching| !teaching.is_selected);
         let class = classes!(is_open.then_some("is-open"), is_omitted.then_some("is-omitted"));
         html! {
             <li key={week.number} {class}>
-                <div class="week-row">
-                    if let Some(it) = &self.teaching {
-                        <input type="checkbox" checked={it.is_selected} aria-label={title}
-                            onchange={it.onchange.clone()} />
-                    }
-                    <button type="button" class="week-title" {onclick}
-                        aria-expanded={is_open.to_string()}>
-                        <span class="meta">{ self.start.week_label().render(language) }</span>
-                        <b>{ title }</b>
-                        { icon(if is_open { Icon::ChevronUp } else { Icon::ChevronDown }) }
-                    </button>
-                    <span>{ week.question().as_str(language) }</span>
-                    if self.teaching.is_some() {
-                        <span class="week-dots">{ lessons.len() }</span>
-                    } else {
-                        { dots(&lessons, language) }
-                    }
-                    for it in exercise.iter().chain(&lab) {
-                        <a href={it.href.clone()}>
-                            { icon(it.symbol) }{ it.title.render(language) }
-                        </a>
-                    }
-                </div>
+                { self.summary(&contents, is_open, language) }
                 if is_open {
                     <div class="week-details wrap-row">
-                        { self.cards(&lessons, exercise.as_ref(), lab.as_ref(), language) }
+                        { self.cards(&contents, language) }
                         { concepts(week, language) }
                         { self.optional_practice(language) }
                         { self.see_also(language) }
-                        { self.teaching.as_ref().map(|it| it.buttons.clone()) }
+                        { self.teaching.as_ref().map(|teaching| teaching.buttons.clone()) }
                     </div>
                 }
             </li>
+        }
+    }
+
+    fn contents(&self, language: Language) -> Contents {
+        let week = self.start.week;
+        let mut lessons = Entry::week(self.start, self.progress.completed, language);
+        lessons.retain(|entry| entry.symbol.is_none());
+        let exercise = week
+            .exercise()
+            .and_then(|exercise| self.practice(ActivityKind::Exercise, exercise.title.text()));
+        let lab = week.lab.as_ref().and_then(|lab| {
+            self.practice(ActivityKind::LabStep, text!("Lab: {title}", title = lab.title))
+        });
+        Contents { lessons, exercise, lab }
+    }
+
+    /// Renders the line that is always visible. A teacher gets a checkbox, and the number of
+    /// lessons in place of the progress.
+    fn summary(&self, contents: &Contents, is_open: bool, language: Language) -> Html {
+        let week = self.start.week;
+        let title = week.title.as_str(language);
+        let open_after_click = if is_open { None } else { Some(week.number) };
+        let onclick = self.open_week.setter().to_callback().reform(move |_| open_after_click);
+        html! {
+            <div class="week-row">
+                if let Some(teaching) = &self.teaching {
+                    <input type="checkbox" checked={teaching.is_selected} aria-label={title}
+                        onchange={teaching.onchange.clone()} />
+                }
+                <button type="button" class="week-title" {onclick}
+                    aria-expanded={is_open.to_string()}>
+                    <span class="meta">{ self.start.week_label().render(language) }</span>
+                    <b>{ title }</b>
+                    { icon(if is_open { Icon::ChevronUp } else { Icon::ChevronDown }) }
+                </button>
+                <span>{ week.question().as_str(language) }</span>
+                if self.teaching.is_some() {
+                    <span class="week-dots">{ contents.lessons.len() }</span>
+                } else {
+                    { dots(&contents.lessons, language) }
+                }
+                for practice in contents.exercise.iter().chain(&contents.lab) {
+                    <a href={practice.href.clone()}>
+                        { icon(practice.symbol) }{ practice.title.render(language) }
+                    </a>
+                }
+            </div>
         }
     }
 
@@ -125,13 +148,8 @@ impl WeekRow<'_> {
         Some(Practice { href: self.start.fragment_of(activity), title, symbol })
     }
 
-    fn cards(
-        &self,
-        lessons: &[Entry],
-        exercise: Option<&Practice>,
-        lab: Option<&Practice>,
-        language: Language,
-    ) -> Html {
+    fn cards(&self, contents: &Contents, language: Language) -> Html {
+        let Contents { lessons, exercise, lab } = contents;
         let card = |href: &str, symbol: Html, kind: &str, title: &str| {
             html! {
                 <li>
@@ -149,10 +167,10 @@ impl WeekRow<'_> {
             let symbol = html! { <>{ dot(it) }<span class="visually-hidden">{ state }</span></> };
             card(&it.href, symbol, kind, it.title)
         });
-        let exercise = exercise.map(|it| {
+        let exercise = exercise.as_ref().map(|it| {
             card(&it.href, icon(it.symbol), tr!(language, "Exercise"), &it.title.render(language))
         });
-        let lab = lab.zip(self.start.week.lab.as_ref()).map(|(it, lab)| {
+        let lab = lab.as_ref().zip(self.start.week.lab.as_ref()).map(|(it, lab)| {
             let steps = text!("{count} step" | "{count} steps", count = lab.steps.len());
             let title =
                 [lab.title.as_str(language), &steps.render(language)].join(tr!(language, ", "));
