@@ -1,6 +1,6 @@
 //! The export buttons, and the dialog that shows the effect of an export on the LMS.
 
-use quorate_assignment::{CsvFormat, GroupKind};
+use quorate_assignment::{Change, CsvFormat, ExportPreview, GroupKind};
 use quorate_core::{Language, Phrase, phrase, tr};
 use yew::{Callback, Html, component, html, use_state_eq};
 
@@ -65,6 +65,7 @@ pub(super) fn ExportButtons(ResultsProps { book }: &ResultsProps) -> Html {
     }
 }
 
+/// Shows what an export would change in the LMS, and asks for confirmation.
 fn preview_dialog(
     book: &GradebookHandle,
     format: CsvFormat,
@@ -73,34 +74,21 @@ fn preview_dialog(
 ) -> Html {
     let preview = book.read().export_preview(format);
     let warnings = book.read().export_warnings();
-    let counts = [
-        (phrase!("New grades"), preview.new),
-        (phrase!("Unchanged"), preview.unchanged),
-        (phrase!("Changed"), preview.changed),
-        (phrase!("Withheld"), preview.withheld),
-    ];
-    let counts = counts.map(|(name, count)| {
-        html! { <div><dt>{ name.as_str(language) }</dt><dd>{ count }</dd></div> }
-    });
-    let students = preview.changes.chunk_by(|a, b| (&a.id, &a.name) == (&b.id, &b.name));
-    let students = students.map(|changes| {
-        html! {
-            <li><div>
-                <b>{ &changes[0].name }</b>{ " " }<span class="faint">{ &changes[0].id }</span>
-                { for changes.iter().map(|it| html! { <p>{ it.describe(language) }</p> }) }
-            </div></li>
+    let groups = book.read().groups().into_iter();
+    let missing = groups.filter(|students| students.kind == GroupKind::GiveZero);
+    let missing = missing.map(|students| group(book, students, None, language));
+
+    let confirm = {
+        let (book, onclose) = (book.clone(), onclose.clone());
+        move || {
+            download(&book, format);
+            onclose.emit(());
         }
-    });
-    let missing = book.read().groups().into_iter().filter(|it| it.kind == GroupKind::GiveZero);
-    let missing = missing.map(|it| group(book, it, None, language));
-    let (book, close, cancel) = (book.clone(), onclose.clone(), onclose.clone());
-    let confirm = move || {
-        download(&book, format);
-        close.emit(());
     };
+    let cancel = onclose.clone();
     html! {
         <Dialog title={label(format).as_str(language)} {onclose}>
-            <dl class="summary-list wrap-row">{ for counts }</dl>
+            { grade_counts(&preview, language) }
             { for missing }
             { for warnings.into_iter().map(warning) }
             if let Some(caveat) = preview.caveat(language) {
@@ -110,15 +98,45 @@ fn preview_dialog(
                 <p>{ advice }</p>
             }
             if !preview.changes.is_empty() {
-                <section class="review-list">
-                    <h3>{ tr!(language, "Changes to existing entries") }</h3>
-                    <ul>{ for students }</ul>
-                </section>
+                { change_list(&preview.changes, language) }
             }
             <div class="buttons">
                 { button("is-primary", tr!(language, "Download grades"), confirm) }
                 { button("", tr!(language, "Cancel"), move || cancel.emit(())) }
             </div>
         </Dialog>
+    }
+}
+
+fn grade_counts(preview: &ExportPreview, language: Language) -> Html {
+    let counts = [
+        (phrase!("New grades"), preview.new),
+        (phrase!("Unchanged"), preview.unchanged),
+        (phrase!("Changed"), preview.changed),
+        (phrase!("Withheld"), preview.withheld),
+    ];
+    let counts = counts.map(|(name, count)| {
+        html! { <div><dt>{ name.as_str(language) }</dt><dd>{ count }</dd></div> }
+    });
+    html! { <dl class="summary-list wrap-row">{ for counts }</dl> }
+}
+
+/// Lists the changes, with one item for the consecutive changes of a student.
+fn change_list(changes: &[Change], language: Language) -> Html {
+    let by_student = changes.chunk_by(|one, next| one.id == next.id && one.name == next.name);
+    let students = by_student.map(|changes| {
+        let Change { name, id, .. } = &changes[0];
+        html! {
+            <li><div>
+                <b>{ name }</b>{ " " }<span class="faint">{ id }</span>
+                { for changes.iter().map(|change| html! { <p>{ change.describe(language) }</p> }) }
+            </div></li>
+        }
+    });
+    html! {
+        <section class="review-list">
+            <h3>{ tr!(language, "Changes to existing entries") }</h3>
+            <ul>{ for students }</ul>
+        </section>
     }
 }
