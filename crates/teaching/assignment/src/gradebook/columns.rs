@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::entry::{Entry, Listing};
+use super::entry::{Entry, Listing, Source};
 use super::export::CANVAS_COLUMNS;
 use super::identity::{is_number, single_line, unquote};
 use super::links::{LinkReader, Work};
@@ -113,53 +113,105 @@ pub(super) fn describe_rows(
     entries: &mut [Entry],
     links: &LinkReader<'_>,
 ) {
-    let mut names = name_columns(titles);
-    if titles.len() == 2 && titles.iter().all(String::is_empty) {
-        // A pasted list has a name or an ID next to each link.
-        names.extend((0..2).filter(|column| Some(*column) != id_column));
-    }
-    let moodle = Worksheet::find(titles).map(|it| it.participant);
-    let canvas = find(titles, "sisuserid sisloginid sisid").and(find(titles, "id"));
-    let [attempt, time, email] =
-        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES].map(|names| find(titles, names));
+    let columns = SourceColumns::find(titles, id_column);
     let link_columns = columns_with(entries, |cell| links.is_in(cell));
-    // A form that collects files has their URLs in place of submission links.
-    let collects_files = link_columns.is_empty()
-        && (time.is_some() || !columns_with(entries, resembles_timestamp).is_empty());
-    let url_columns = columns_with(entries, |cell| collects_files && cell.contains("://"));
-    let listing = match entries.iter().filter(|it| matches!(it.work, Work::None)).count() {
-        count if (count == entries.len() && url_columns.is_empty()) || moodle.is_some() => {
-            Listing::Roster
-        }
-        0 => Listing::Responses,
-        _ => Listing::ClassList,
-    };
+    let listing = columns.listing(entries, &link_columns);
+
     for Entry { source, cells, work, .. } in entries.iter_mut().filter(|entry| !entry.is_restored) {
-        let cell = |column: Option<usize>| {
-            let cell = column.and_then(|it| cells.get(it)).filter(|it| !links.is_in(it));
-            cell.filter(|it| *it != "-").map(|it| single_line(it)).unwrap_or_default()
-        };
-        let name: Vec<String> =
-            names.iter().map(|column| cell(Some(*column))).filter(|it| !it.contains('@')).collect();
-        let accounts = [("moodle", moodle), ("canvas", canvas)].map(|(system, column)| {
-            let cell = cell(column);
-            let number = cell.trim_start_matches(|it: char| !it.is_ascii_digit());
-            is_number(number).then(|| format!("{system}:{number}"))
-        });
-        let email = Some(cell(email)).filter(|it| it.contains('@'));
-        // An export that merged several tables may have the ID only in its own ID column.
-        if !cell(id_column).is_empty() || id_column.is_none() || cells.iter().all(String::is_empty)
-        {
-            source.sender.student_id = cell(id_column);
-        }
-        source.sender.name = single_line(&name.join(" "));
-        source.sender.accounts = accounts.into_iter().flatten().chain(email).collect();
+        columns.read_into(source, cells, links);
         source.listing = listing;
-        source.attempt = cell(attempt).parse().ok();
-        source.time = cell(time);
-        let has_text = link_columns.iter().any(|it| !cell(Some(*it)).is_empty());
-        if matches!(work, Work::None) && has_text {
+
+        // Other text in place of a link is a failed attempt to submit.
+        let has_text = |&column: &usize| !plain_text(cells, Some(column), links).is_empty();
+        if matches!(work, Work::None) && link_columns.iter().any(has_text) {
             *work = Work::Invalid(Document::Submission.not_found_error("").render(links.language));
         }
     }
+}
+
+/// The columns that say who sent a row, and when.
+struct SourceColumns {
+    id: Option<usize>,
+    names: Vec<usize>,
+    moodle_account: Option<usize>,
+    canvas_account: Option<usize>,
+    email: Option<usize>,
+    attempt: Option<usize>,
+    time: Option<usize>,
+}
+
+impl SourceColumns {
+    fn find(titles: &[String], id: Option<usize>) -> Self {
+        let mut names = name_columns(titles);
+        if titles.len() == 2 && titles.iter().all(String::is_empty) {
+            // A pasted list has a name or an ID next to each link.
+            names.extend((0..2).filter(|column| Some(*column) != id));
+        }
+        Self {
+            id,
+            names,
+            moodle_account: Worksheet::find(titles).map(|worksheet| worksheet.participant),
+            // "ID" is a Canvas account only next to one of Canvas's SIS columns.
+            canvas_account: find(titles, "sisuserid sisloginid sisid").and(find(titles, "id")),
+            email: find(titles, EMAIL_TITLES),
+            attempt: find(titles, ATTEMPT_TITLES),
+            time: find(titles, TIME_TITLES),
+        }
+    }
+
+    /// Classifies the table by how many of its rows have work.
+    fn listing(&self, entries: &[Entry], link_columns: &[usize]) -> Listing {
+        // A form that collects files has their URLs in place of submission links.
+        let cells = || entries.iter().flat_map(|entry| &entry.cells);
+        let collects_files = link_columns.is_empty()
+            && (self.time.is_some() || cells().any(|cell| resembles_timestamp(cell)))
+            && cells().any(|cell| cell.contains("://"));
+
+        let without_work = entries.iter().filter(|entry| matches!(entry.work, Work::None)).count();
+        if self.moodle_account.is_some() || (without_work == entries.len() && !collects_files) {
+            Listing::Roster
+        } else if without_work == 0 {
+            Listing::Responses
+        } else {
+            Listing::ClassList
+        }
+    }
+
+    /// Sets the sender, the attempt and the time from a row's cells.
+    fn read_into(&self, source: &mut Source, cells: &[String], links: &LinkReader<'_>) {
+        let cell = |column| plain_text(cells, column, links);
+
+        // An export that merged several tables may have the ID only in its own ID column.
+        let id = cell(self.id);
+        if !id.is_empty() || self.id.is_none() || cells.iter().all(String::is_empty) {
+            source.sender.student_id = id;
+        }
+
+        let name_parts = self.names.iter().map(|&column| cell(Some(column)));
+        let name_parts: Vec<String> = name_parts.filter(|part| !part.contains('@')).collect();
+        source.sender.name = single_line(&name_parts.join(" "));
+
+        let accounts = [
+            lms_account("moodle", &cell(self.moodle_account)),
+            lms_account("canvas", &cell(self.canvas_account)),
+            Some(cell(self.email)).filter(|email| email.contains('@')),
+        ];
+        source.sender.accounts = accounts.into_iter().flatten().collect();
+        source.attempt = cell(self.attempt).parse().ok();
+        source.time = cell(self.time);
+    }
+}
+
+/// Returns a cell as one line. A link or the placeholder `-` counts as empty.
+fn plain_text(cells: &[String], column: Option<usize>, links: &LinkReader<'_>) -> String {
+    match column.and_then(|column| cells.get(column)) {
+        Some(cell) if !links.is_in(cell) && cell != "-" => single_line(cell),
+        _ => String::new(),
+    }
+}
+
+/// Turns a cell such as `Participant 7` into an account such as `moodle:7`.
+fn lms_account(system: &str, cell: &str) -> Option<String> {
+    let number = cell.trim_start_matches(|character: char| !character.is_ascii_digit());
+    is_number(number).then(|| format!("{system}:{number}"))
 }
