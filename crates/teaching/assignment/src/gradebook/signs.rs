@@ -58,28 +58,45 @@ pub(super) fn find_signs(table: &mut EntryTable, id_column: Option<usize>, total
             title if title.is_empty() => (index + 1).to_string(),
             title => title.chars().take(TITLE_CHARACTERS_MAX).collect(),
         };
-        for Entry { source, cells, work, lms, .. } in
-            entries.iter_mut().filter(|it| !it.is_restored)
-        {
-            let Some(cell) = cells.get(index).filter(|it| !is_blank_or_zero(it)) else { continue };
-            // In a file from an LMS, the grade column is known or the missing work needs review.
-            let is_plain = lms.as_ref().is_none_or(|it| it.column == GradeColumn::Absent);
-            let is_grade =
-                || Some(index) == grade_column || (may_have_grades && is_grade(cell, total));
-            // A Moodle worksheet also has dates for a student who only opened the assignment.
-            let is_time = || time::is_time(cell) && (is_plain || !denies_submission(cells));
-            let is_sign = matches!(work, Work::None)
-                && (names_file(cell) || is_time() || (is_plain && is_grade()));
-            if !is_sign && !is_submitted_status(cell) {
+        let is_grade_cell =
+            |cell: &str| Some(index) == grade_column || (may_have_grades && is_grade(cell, total));
+
+        for entry in entries.iter_mut().filter(|entry| !entry.is_restored) {
+            let Some(cell) = entry.cells.get(index) else { continue };
+            if !is_sign(cell, entry, is_grade_cell) {
                 continue;
             }
+            let source = &mut entry.source;
             if source.signs.len() == SIGNS_MAX {
                 source.mentions_work = true;
-                continue;
+            } else {
+                let column = Column { file: source.file.clone(), title: title.clone() };
+                source.signs.push(Sign { column, text: excerpt(&single_line(cell)) });
             }
-            let column = Column { file: source.file.clone(), title: title.clone() };
-            source.signs.push(Sign { column, text: excerpt(&single_line(cell)) });
         }
+    }
+}
+
+/// True if a cell of the entry suggests work. A status counts in any row, and a file, a time or a
+/// grade only in a row without a link.
+fn is_sign(cell: &str, entry: &Entry, is_grade_cell: impl Fn(&str) -> bool) -> bool {
+    if is_blank_or_zero(cell) {
+        return false;
+    }
+    if is_submitted_status(cell) {
+        return true;
+    }
+    if !matches!(entry.work, Work::None) {
+        return false;
+    }
+
+    let is_from_lms = entry.lms.as_ref().is_some_and(|lms| lms.column != GradeColumn::Absent);
+    if is_from_lms {
+        // Grades are no sign here: the grade column is known or the missing work needs review.
+        // A Moodle worksheet also has dates for a student who only opened the assignment.
+        names_file(cell) || (time::is_time(cell) && !denies_submission(&entry.cells))
+    } else {
+        names_file(cell) || time::is_time(cell) || is_grade_cell(cell)
     }
 }
 
@@ -133,43 +150,72 @@ fn has_labels(entries: &[Entry], index: usize) -> bool {
 
 /// Turns a response without a link into an unreadable attempt if it may replace a readable one.
 pub(super) fn mark_later_responses(tables: &mut [&mut EntryTable], links: &LinkReader<'_>) {
-    let entries = || {
-        let tables = tables.iter().enumerate();
-        tables.flat_map(|(table, it)| {
-            it.entries.iter().zip(0..).map(move |(it, row)| (table, row, it))
-        })
-    };
-    let mut attempts = BTreeMap::<String, Vec<_>>::new();
-    for attempt in entries().filter(|(.., entry)| entry.submission().is_some()) {
-        let sender = claimed_identity(attempt.2);
-        for key in sender.keys().chain(name_keys(&sender.name)) {
-            attempts.entry(key).or_default().push(attempt);
+    let mut attempts = AttemptsByKey::new();
+    let mut responses = Vec::new();
+    for (table, EntryTable { entries, .. }) in tables.iter().map(|table| &**table).enumerate() {
+        for (row, entry) in entries.iter().enumerate() {
+            let located = LocatedEntry { table, row, entry };
+            if entry.submission().is_some() {
+                let sender = claimed_identity(entry);
+                for key in sender.keys().chain(name_keys(&sender.name)) {
+                    attempts.entry(key).or_default().push(located);
+                }
+            } else if matches!(entry.work, Work::None)
+                && !entry.is_restored
+                && entry.source.listing != Listing::Roster
+            {
+                responses.push(located);
+            }
         }
     }
-    let later = entries().filter(|&(table, row, entry)| {
-        let source = &entry.source;
-        if !matches!(entry.work, Work::None)
-            || entry.is_restored
-            || source.listing == Listing::Roster
-        {
-            return false;
-        }
-        let keys = Some(Vec::from_iter(source.sender.keys())).filter(|keys| !keys.is_empty());
-        let keys = keys.unwrap_or_else(|| name_keys(&source.sender.name));
-        let others = keys.iter().filter_map(|key| attempts.get(key));
-        let others = others.flat_map(|it| it.iter().rev().take(ATTEMPTS_MAX));
-        let orders = others.filter_map(|&(other_table, other_row, other)| {
-            if table != other_table {
-                return time::compare(&source.time, &other.source.time);
-            }
-            let cells = entry.cells.iter().zip(&other.cells).filter(|it| time::is_time(it.0));
-            let by_time = cells.filter_map(|(own, other)| time::compare(own, other)).max();
-            by_time.or((row > other_row || !source.signs.is_empty()).then_some(Ordering::Greater))
-        });
-        orders.min() == Some(Ordering::Greater)
-    });
-    for (table, row) in Vec::from_iter(later.map(|(table, row, _)| (table, row))) {
+
+    let latest = responses.into_iter().filter(|response| response.is_latest(&attempts));
+    let positions: Vec<_> = latest.map(|response| (response.table, response.row)).collect();
+    for (table, row) in positions {
         let reason = tr!(links.language, "This response has no submission link.");
         tables[table].entries[row].work = Work::Invalid(reason.to_owned());
+    }
+}
+
+/// The readable attempts under each ID, account and name of their senders, in input order.
+type AttemptsByKey<'a> = BTreeMap<String, Vec<LocatedEntry<'a>>>;
+
+#[derive(Clone, Copy)]
+struct LocatedEntry<'a> {
+    table: usize,
+    row: usize,
+    entry: &'a Entry,
+}
+
+impl LocatedEntry<'_> {
+    /// True if the response can be compared with at least one of its sender's attempts, and is
+    /// later than all of those. The name identifies only a sender without an ID or an account.
+    fn is_latest(&self, attempts: &AttemptsByKey<'_>) -> bool {
+        let sender = &self.entry.source.sender;
+        let mut keys: Vec<String> = sender.keys().collect();
+        if keys.is_empty() {
+            keys = name_keys(&sender.name);
+        }
+        let by_key = keys.iter().filter_map(|key| attempts.get(key));
+        let recent = by_key.flat_map(|attempts| attempts.iter().rev().take(ATTEMPTS_MAX));
+        recent.filter_map(|attempt| self.compare_time(attempt)).min() == Some(Ordering::Greater)
+    }
+
+    /// Orders the response relative to an attempt, or returns `None` if nothing shows the order.
+    fn compare_time(&self, attempt: &LocatedEntry<'_>) -> Option<Ordering> {
+        if self.table != attempt.table {
+            return time::compare(&self.entry.source.time, &attempt.entry.source.time);
+        }
+
+        // Within a table, a later time in any column makes the response the later one.
+        let cells = self.entry.cells.iter().zip(&attempt.entry.cells);
+        let times = cells.filter(|(own, _)| time::is_time(own));
+        if let Some(order) = times.filter_map(|(own, other)| time::compare(own, other)).max() {
+            return Some(order);
+        }
+
+        // Without times, it may be later if it is further down or has a sign of work.
+        let may_be_later = self.row > attempt.row || !self.entry.source.signs.is_empty();
+        may_be_later.then_some(Ordering::Greater)
     }
 }
