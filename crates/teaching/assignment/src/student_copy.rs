@@ -289,65 +289,109 @@ impl PublishedItem {
         catalog: &Catalog,
         language: Language,
     ) -> Result<Task> {
-        let mut questions = self.questions.clone();
-        let mut introduction = String::new();
-        let mut delay_note = None;
-        let mut load = |scenario: Scenario| {
-            let texts = scenario.annotations.iter().map(|it| it.text.as_str());
-            delay_note = variant.and_then(|it| it.delay_note(texts.chain([&*self.text]), language));
-            let scenario = variant.map_or(Ok(scenario.clone()), |it| it.apply(&scenario))?;
-            let material = catalog.library.resolve_assignment(&scenario, language)?;
-            let title = scenario.title.clone().unwrap_or_else(|| material.title().to_owned());
-            Ok::<_, Error>((title, Some(activity(material, scenario))))
-        };
-        let (title, activity) = match &self.activity {
-            None => (tr!(language, "Question").to_owned(), None),
+        let content = match &self.activity {
+            None => ActivityContent::new(tr!(language, "Question").to_owned(), None),
             Some(PublishedActivity::Example(name)) => {
                 let (title, _) = catalog.find_example(name)?;
-                let title = title.as_str(language);
-                (title.to_owned(), Some(Activity::Example(name.clone())))
+                let example = Activity::Example(name.clone());
+                ActivityContent::new(title.as_str(language).to_owned(), Some(example))
             }
             Some(PublishedActivity::Lab(name)) => {
                 let step = catalog.find_lab(name, language)?;
-                (step.title, Some(Activity::Lab { name: name.clone(), starter: step.starter }))
+                let lab = Activity::Lab { name: name.clone(), starter: step.starter };
+                ActivityContent::new(step.title, Some(lab))
             }
-            Some(PublishedActivity::Custom { script, .. }) => load(catalog.scenario(script)?)?,
+            Some(PublishedActivity::Custom { script, .. }) => {
+                self.scenario_content(catalog.scenario(script)?, variant, catalog, language)?
+            }
             Some(PublishedActivity::Builtin { id, .. }) => {
                 let material = catalog.library.builtin(id, language)?;
-                questions = embedded_questions(&material, mode);
-                if material.follows_run() {
-                    introduction = material.lesson.summary.to_string();
-                    // Each question states its facts. Without the step's panels, a picture of the
-                    // moment before the decision can seem to contradict the answer.
-                    for published in &mut questions {
-                        published.question.run.clear();
-                    }
-                }
-                if material.exercise.is_some() {
-                    load(inline_scenario(&material))?
+                let content = if material.exercise.is_some() {
+                    self.scenario_content(inline_scenario(&material), variant, catalog, language)?
                 } else {
-                    (material.title().to_owned(), None)
-                }
+                    ActivityContent::new(material.title().to_owned(), None)
+                };
+                content.with_questions_of(&material, mode)
             }
         };
+
         let shows_terms = matches!(self.activity, Some(PublishedActivity::Builtin { .. }));
-        let questions = questions.into_iter().map(|PublishedQuestion { question, key }| {
-            let run = (!question.run.is_empty()).then(|| catalog.scenario(&question.run));
-            Ok(TaskQuestion { run: run.transpose()?, shows_terms, question, key })
-        });
-        let rename = |text: &str| variant.map_or_else(|| text.to_owned(), |it| it.rename(text));
+        let published = content.questions.unwrap_or_else(|| self.questions.clone());
+        let mut questions = Vec::new();
+        for PublishedQuestion { question, key } in published {
+            let run =
+                if question.run.is_empty() { None } else { Some(catalog.scenario(&question.run)?) };
+            questions.push(TaskQuestion { run, shows_terms, question, key });
+        }
+
+        // The teacher's title and text come before those of the activity.
+        let rename = |text: &str| match variant {
+            Some(variant) => variant.rename(text),
+            None => text.to_owned(),
+        };
+        let titles = [rename(&self.title), content.title, tr!(language, "Lesson").to_owned()];
         let paragraphs =
-            [rename(&self.text), introduction].into_iter().filter(|text| !text.is_empty());
-        let titles = [rename(&self.title), title, tr!(language, "Lesson").to_owned()];
+            [rename(&self.text), content.introduction].into_iter().filter(|text| !text.is_empty());
         Ok(Task {
             id: self.id.clone(),
             section: self.section.clone(),
             title: titles.into_iter().find(|title| !title.is_empty()).unwrap_or_default(),
-            text: Vec::from_iter(paragraphs.chain(delay_note)).join("\n\n"),
+            text: Vec::from_iter(paragraphs.chain(content.delay_note)).join("\n\n"),
             points: self.points,
-            activity,
-            questions: questions.collect::<Result<_>>()?,
+            activity: content.activity,
+            questions,
         })
+    }
+
+    /// Loads the student's variant of a scenario as an exercise or a lesson.
+    fn scenario_content(
+        &self,
+        mut scenario: Scenario,
+        variant: Option<&Variant>,
+        catalog: &Catalog,
+        language: Language,
+    ) -> Result<ActivityContent> {
+        let mut delay_note = None;
+        if let Some(variant) = variant {
+            let texts = scenario.annotations.iter().map(|annotation| annotation.text.as_str());
+            delay_note = variant.delay_note(texts.chain([&*self.text]), language);
+            scenario = variant.apply(&scenario)?;
+        }
+
+        let material = catalog.library.resolve_assignment(&scenario, language)?;
+        let title = scenario.title.clone().unwrap_or_else(|| material.title().to_owned());
+        let content = ActivityContent::new(title, Some(activity(material, scenario)));
+        Ok(ActivityContent { delay_note, ..content })
+    }
+}
+
+/// The parts of a task that come from the item's activity.
+struct ActivityContent {
+    title: String,
+    activity: Option<Activity>,
+    introduction: String,
+    delay_note: Option<String>,
+    /// The questions that replace those of the item.
+    questions: Option<Vec<PublishedQuestion>>,
+}
+
+impl ActivityContent {
+    const fn new(title: String, activity: Option<Activity>) -> Self {
+        Self { title, activity, introduction: String::new(), delay_note: None, questions: None }
+    }
+
+    /// Adds the questions of built-in material, and the summary of the run that they follow.
+    fn with_questions_of(mut self, material: &Material, mode: Mode) -> Self {
+        let mut questions = embedded_questions(material, mode);
+        if material.follows_run() {
+            self.introduction = material.lesson.summary.to_string();
+            // Each question states its facts. Without the step's panels, a picture of the moment
+            // before the decision can seem to contradict the answer.
+            for published in &mut questions {
+                published.question.run.clear();
+            }
+        }
+        Self { questions: Some(questions), ..self }
     }
 }
 
