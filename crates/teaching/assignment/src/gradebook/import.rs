@@ -215,34 +215,41 @@ impl ExportedColumns {
         for column in &record.ignored_columns {
             imported.decisions.ignore_column(column, histories);
         }
+
         // The decisions about a reassigned row must not stay with its former student.
-        let is_reassigned = edit(self.decisions[0], record.decision(Decision::Student)).is_some();
-        let student = record.keys.student.clone().filter(|_| !is_reassigned);
-        let keys = &DecisionKeys { student, ..record.keys.clone() };
-        for (item, (id, cell, decided)) in record.scores.iter().enumerate() {
-            let edited = edit(self.scores.get(id).copied(), cell);
-            imported.decisions.add(
-                keys,
-                histories,
-                Decision::Score(item),
-                decided,
-                edited.as_deref(),
-            );
+        let [student_column, ..] = self.decisions;
+        let mut keys = record.keys.clone();
+        if edit(student_column, record.decision(Decision::Student)).is_some() {
+            keys.student = None;
         }
+        let keys = &keys;
+
+        for (item, (id, exported_cell, decided)) in record.scores.iter().enumerate() {
+            let edited = edit(self.scores.get(id).copied(), exported_cell);
+            let decision = Decision::Score(item);
+            imported.decisions.add(keys, histories, decision, decided, edited.as_deref());
+        }
+
         for ((decision, _), column) in DECISION_COLUMNS.into_iter().zip(self.decisions) {
             let exported = record.decision(decision);
             let edited = edit(column, exported);
             imported.decisions.add(keys, histories, decision, exported, edited.as_deref());
-            if let Some(student) = keys.student.clone().filter(|_| decision == Decision::Ruling) {
+
+            // A ruling is also collected with those on the student's other attempts.
+            if decision == Decision::Ruling
+                && let Some(student) = &keys.student
+            {
                 let attempt = Attempt {
                     keys: keys.clone(),
                     histories: histories.clone(),
                     exported: exported.into(),
                     edited,
                 };
-                imported.attempts.entry(student).or_default().push(attempt);
+                imported.attempts.entry(student.clone()).or_default().push(attempt);
             }
         }
+
+        // An edited grade counts as an override of the total.
         let exported = record.decision(Decision::Total);
         for grade in self.edited_grades(cells, record) {
             imported.decisions.add(keys, histories, Decision::Total, exported, Some(&grade));
