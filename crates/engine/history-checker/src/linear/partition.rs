@@ -75,6 +75,7 @@ impl<M: Model> Partition<M> {
         let open = |call: usize| is_relaxed(call) || all_calls[call].is_open();
         let values = Values::new(&model, history, calls, &open);
         let mut interned_model = InternedModel::new(model);
+
         let is_irrelevant = |call: usize| {
             let unknown = is_relaxed(call) || all_calls[call].output.is_none();
             (unknown && interned_model.is_read_only(&all_calls[call].input, None))
@@ -84,39 +85,37 @@ impl<M: Model> Partition<M> {
             calls.iter().copied().filter(|call| !is_irrelevant(*call)).collect();
         let (open_calls, completed_calls): (Vec<usize>, Vec<usize>) =
             relevant.iter().partition(|call| open(**call));
+        let completed_count = completed_calls.len();
+
+        // An operation's number is its position here. The result of an open call is ignored.
         let mut operations = Vec::with_capacity(relevant.len());
-        let mut equivalents = Vec::new();
         for call in completed_calls.iter().chain(&open_calls).copied() {
-            let number = operations.len() as u32;
-            let input = interned_model.input(&all_calls[call].input);
-            let known_output = all_calls[call].output.as_ref().filter(|_| !open(call));
-            let is_read_only = interned_model.is_read_only(&all_calls[call].input, known_output);
-            let is_destructive = interned_model.is_destructive(&all_calls[call].input);
-            let output = known_output.map_or(NO_INDEX, |output| interned_model.output(output));
-            equivalents.resize(interned_model.inputs(), NO_INDEX);
-            let equivalent = if open(call) {
-                std::mem::replace(&mut equivalents[input as usize], number)
-            } else {
-                NO_INDEX
-            };
+            let input = &all_calls[call].input;
+            let output = if open(call) { None } else { all_calls[call].output.as_ref() };
             operations.push(Operation {
                 call,
-                input,
-                output,
+                input: interned_model.input(input),
+                is_read_only: interned_model.is_read_only(input, output),
+                is_destructive: interned_model.is_destructive(input),
+                output: output.map_or(NO_INDEX, |output| interned_model.output(output)),
                 value: values.as_ref().map_or(NO_INDEX, |values| values.id(call)),
-                is_read_only,
-                is_destructive,
                 predecessor: NO_INDEX,
-                equivalent,
+                equivalent: NO_INDEX,
             });
         }
+
+        // Link each open operation to the previous one with the same input.
+        let mut latest_by_input = vec![NO_INDEX; interned_model.inputs()];
+        for (number, operation) in operations.iter_mut().enumerate().skip(completed_count) {
+            let latest = &mut latest_by_input[operation.input as usize];
+            operation.equivalent = std::mem::replace(latest, number as u32);
+        }
+
+        // Link each operation to its predecessor in program order.
         let number = |call: usize| {
-            let (first, calls) = if open(call) {
-                (completed_calls.len(), &open_calls)
-            } else {
-                (0, &completed_calls)
-            };
-            calls.binary_search(&call).ok().map(|position| (first + position) as u32)
+            let (first, group) =
+                if open(call) { (completed_count, &open_calls) } else { (0, &completed_calls) };
+            group.binary_search(&call).ok().map(|position| (first + position) as u32)
         };
         let predecessors =
             history.predecessors_among(relevant.iter().copied(), &|call| !open(call));
@@ -125,6 +124,8 @@ impl<M: Model> Partition<M> {
                 operations[number as usize].predecessor = before;
             }
         }
+
+        // A response constrains the order only in real time, and only if its call is completed.
         let to_event = |event: Event| {
             let operation = number(event.call)?;
             let is_included =
@@ -137,7 +138,6 @@ impl<M: Model> Partition<M> {
             Some(_) => UniqueValues::new(&operations, &events),
             None => UniqueValues::default(),
         };
-        let completed_count = completed_calls.len();
         Self { interned_model, operations, completed_count, events, order, unique_values }
     }
 
