@@ -53,20 +53,16 @@ impl Excerpt {
             let output = all[call].output.as_ref().filter(|_| is_complete(call));
             model.is_read_only(&all[call].input, output)
         };
-        let order = valid.calls.iter().copied().filter(|it| is_complete(*it) || !is_read(*it));
-        let mut earlier: Vec<usize> = order.collect();
-        // No response depends on the pending updates at the end of the order.
-        while earlier.pop_if(|call| !is_complete(*call)).is_some() {}
 
-        // Start at the last update that the operation had to observe, or at an operation that
-        // overlaps that update and so could have been ordered after it.
-        let update = earlier.iter().rfind(|it| !is_read(**it) && history.precedes(**it, last));
-        let start = update.and_then(|update| {
-            let is_near = |it: usize| is_complete(it) && !history.precedes(it, *update);
-            earlier.iter().position(|it| *it == last || is_near(*it))
-        });
-        let mut ordered =
-            earlier.split_off(start.filter(|it| *it > CONTEXT_OPERATIONS).unwrap_or(0));
+        // No response depends on a pending read, or on the pending updates at the end of the order.
+        let mut earlier: Vec<usize> = valid
+            .calls
+            .iter()
+            .copied()
+            .filter(|&call| is_complete(call) || !is_read(call))
+            .collect();
+        while earlier.pop_if(|call| !is_complete(*call)).is_some() {}
+        let mut ordered = earlier.split_off(first_row::<M>(history, &earlier, last, &is_read));
 
         // Omitting a read changes no other row, so the oldest reads give way first.
         let mut excess = ordered.len().saturating_sub(ORDERED_MAX);
@@ -77,6 +73,7 @@ impl Excerpt {
         });
         earlier.extend(ordered.drain(..excess));
 
+        // Of the remaining operations, the latest pending updates are shown and the rest counted.
         let listed: BTreeSet<&usize> = earlier.iter().chain(&ordered).chain([&last]).collect();
         let (mut pending, mut omitted_reads, mut omitted_later) = (Vec::new(), 0, 0);
         for &call in calls.iter().filter(|call| !listed.contains(call)) {
@@ -91,5 +88,25 @@ impl Excerpt {
         let omitted_pending = pending.len().saturating_sub(PENDING_MAX);
         pending.drain(..omitted_pending);
         Self { earlier, ordered, last, pending, omitted_reads, omitted_pending, omitted_later }
+    }
+}
+
+/// Returns the position in `order` at which the rows start: that of the latest update that `last`
+/// had to observe, or of an operation that overlaps that update and so could have been ordered
+/// after it. The rows start at the beginning if there is no such update, or little to omit.
+fn first_row<M: Model>(
+    history: &HistoryOf<M>,
+    order: &[usize],
+    last: usize,
+    is_read: &dyn Fn(usize) -> bool,
+) -> usize {
+    let is_observed_update = |call: usize| !is_read(call) && history.precedes(call, last);
+    let Some(&update) = order.iter().rfind(|&&call| is_observed_update(call)) else { return 0 };
+
+    let may_follow_update =
+        |call: usize| history.returns_before(call, last) && !history.precedes(call, update);
+    match order.iter().position(|&call| call == last || may_follow_update(call)) {
+        Some(start) if start > CONTEXT_OPERATIONS => start,
+        _ => 0,
     }
 }
