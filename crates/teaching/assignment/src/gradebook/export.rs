@@ -276,32 +276,48 @@ impl Gradebook {
     }
 
     fn canvas_records(&self) -> Vec<Vec<String>> {
-        let positions = CANVAS_COLUMNS.map(|title| {
-            let exact = self.columns.iter().position(|it| it == title);
-            exact.or(self.columns.iter().position(|it| it.eq_ignore_ascii_case(title)))
+        let columns = CANVAS_COLUMNS.map(|title| {
+            let exact = self.columns.iter().position(|column| column == title);
+            exact.or(self.columns.iter().position(|column| column.eq_ignore_ascii_case(title)))
         });
-        let rows = self.exportable_rows().filter(|it| it.is_excused || it.final_grade().is_some());
-        let records = rows.map(|row| {
-            let mut record = [row.name.as_str(), "", &row.student_id, "", ""].map(str::to_owned);
-            let mut inputs = positions.map(|it| it.map_or("", |it| unquote(&row.cells[it])));
-            let account = row.student.and_then(|it| self.class.identity(it).account("canvas"));
-            let account = account.filter(|_| positions[2].or(positions[3]).is_some());
-            // A column named "ID" contains the Canvas user ID only if the student has a row from
-            // Canvas.
-            if account.is_some() || inputs[2..4] != ["", ""] {
-                inputs[1] = account.unwrap_or(inputs[1]);
-                let cells = record.iter_mut().zip(inputs).filter(|(_, input)| !input.is_empty());
-                cells.for_each(|(cell, input)| input.clone_into(cell));
-            }
-            let grade = row.final_grade().map_or("EX".to_owned(), |it| it.to_string());
-            record.into_iter().chain([grade]).collect()
-        });
-        let build_record = |cells: [&str; 5], last: String| {
-            cells.into_iter().map(str::to_owned).chain([last]).collect()
+        let record = |identity: [&str; 5], last: String| -> Vec<String> {
+            identity.into_iter().map(str::to_owned).chain([last]).collect()
         };
-        let header = build_record(CANVAS_COLUMNS, self.title().to_owned());
-        let maximum = build_record(["Points Possible", "", "", "", ""], self.total().to_string());
-        [header, maximum].into_iter().chain(records).collect()
+
+        let mut records = vec![
+            record(CANVAS_COLUMNS, self.title().to_owned()),
+            record(["Points Possible", "", "", "", ""], self.total().to_string()),
+        ];
+        for row in self.exportable_rows() {
+            let grade = match row.final_grade() {
+                Some(grade) => grade.to_string(),
+                None if row.is_excused => "EX".to_owned(),
+                None => continue,
+            };
+            records.push(record(self.canvas_identity(row, columns), grade));
+        }
+        records
+    }
+
+    /// Returns a row's cells under [`CANVAS_COLUMNS`], given the input columns with those titles.
+    /// The cells from Canvas take precedence over the gradebook's name and student ID.
+    fn canvas_identity<'a>(&'a self, row: &'a Row, columns: [Option<usize>; 5]) -> [&'a str; 5] {
+        let [name, id, sis_user, sis_login, section] =
+            columns.map(|column| column.map_or("", |column| unquote(&row.cells[column])));
+        let [_, _, sis_user_column, sis_login_column, _] = columns;
+        let has_sis_column = sis_user_column.is_some() || sis_login_column.is_some();
+        let account = match row.student {
+            Some(student) if has_sis_column => self.class.identity(student).account("canvas"),
+            _ => None,
+        };
+
+        // A column named "ID" contains the Canvas user ID only in a row from Canvas.
+        if account.is_none() && sis_user.is_empty() && sis_login.is_empty() {
+            return [row.name.as_str(), "", row.student_id.as_str(), "", ""];
+        }
+        let name = if name.is_empty() { row.name.as_str() } else { name };
+        let sis_user = if sis_user.is_empty() { row.student_id.as_str() } else { sis_user };
+        [name, account.unwrap_or(id), sis_user, sis_login, section]
     }
 
     /// Returns one row for each student.
