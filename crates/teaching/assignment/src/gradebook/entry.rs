@@ -142,6 +142,31 @@ impl EntryTable {
     }
 }
 
+/// A table and the input that contains it.
+struct InputTable<'a> {
+    /// The index of the input.
+    position: usize,
+    input: &'a Input,
+    table: EntryTable,
+}
+
+/// Marks the rows of each table whose titles differ from those of the table that defines the class.
+/// Imported rows stay as they are.
+fn mark_supplements(tables: &mut [InputTable<'_>]) {
+    let candidates = tables.iter().filter(|table| table.input.role != InputRole::Scores);
+    let Some(class_titles) = class_titles(candidates.map(|InputTable { table, .. }| table)) else {
+        return;
+    };
+    for InputTable { table, .. } in tables {
+        let titles = table.title_set();
+        if !titles.is_empty() && titles != class_titles {
+            for entry in table.entries.iter_mut().filter(|entry| !entry.is_imported) {
+                entry.source.is_supplement = true;
+            }
+        }
+    }
+}
+
 /// The entries of all inputs.
 #[derive(Default)]
 pub(super) struct Extraction {
@@ -153,14 +178,37 @@ pub(super) struct Extraction {
 impl Extraction {
     pub(super) fn read(inputs: &[Input], mut links: LinkReader<'_>) -> Self {
         let mut all = Self::default();
-        let mut files = Vec::new();
-        let mut has_table = false;
+        let mut tables = all.read_tables(inputs, &mut links);
+        all.describe_entries(&mut tables, &links);
+        mark_supplements(&mut tables);
+        for InputTable { table, .. } in tables {
+            all.append(table.titles, table.entries);
+        }
+
+        all.drop_unknown_uploaders();
+        all.drop_repeated_entries();
+        for entry in &mut all.entries {
+            entry.cells.resize(all.columns.len(), String::new());
+        }
+        all
+    }
+
+    /// Returns the tables of imported scores, followed by the others, each in input order.
+    fn read_tables<'a>(
+        &mut self,
+        inputs: &'a [Input],
+        links: &mut LinkReader<'_>,
+    ) -> Vec<InputTable<'a>> {
+        // The inputs are read by role, because a selected table changes how later files are read.
+        let mut tables = Vec::new();
+        let mut has_selected_table = false;
         for role in [InputRole::Scores, InputRole::Selected, InputRole::Collected] {
-            for (index, input) in inputs.iter().enumerate().filter(|(_, it)| it.role == role) {
-                let expects_upload = has_table && !input.is_zipped_table(inputs);
-                for table in all.read_file(input, expects_upload, &mut links) {
-                    has_table |= role == InputRole::Selected && !table.titles.is_empty();
-                    files.push((index, input, table));
+            let with_role = inputs.iter().enumerate().filter(|(_, input)| input.role == role);
+            for (position, input) in with_role {
+                let expects_upload = has_selected_table && !input.is_zipped_table(inputs);
+                for table in self.read_file(input, expects_upload, links) {
+                    has_selected_table |= role == InputRole::Selected && !table.titles.is_empty();
+                    tables.push(InputTable { position, input, table });
                 }
                 // Collected files share one limit, because an archive can contain thousands.
                 if role != InputRole::Collected {
@@ -168,35 +216,29 @@ impl Extraction {
                 }
             }
         }
-        files.sort_by_key(|(index, input, _)| (input.role != InputRole::Scores, *index));
-        let entries = files.iter().flat_map(|(_, _, table)| &table.entries);
-        let submitted_ids = entries.filter_map(Entry::submitted_id).collect();
-        for (position, input, table) in &mut files {
+        tables.sort_by_key(|table| (table.input.role != InputRole::Scores, table.position));
+        tables
+    }
+
+    /// Fills in what the cells say about each entry: its sender, its grade and any signs of work.
+    fn describe_entries(&mut self, tables: &mut [InputTable<'_>], links: &LinkReader<'_>) {
+        let all_entries = tables.iter().flat_map(|InputTable { table, .. }| &table.entries);
+        let submitted_ids = all_entries.filter_map(Entry::submitted_id).collect();
+
+        for InputTable { position, input, table } in tables.iter_mut() {
             let EntryTable { titles, entries, .. } = table;
             let mut column = None;
-            if !titles.is_empty() && !entries.iter().all(|entry| entry.is_restored) {
+            if !titles.is_empty() && entries.iter().any(|entry| !entry.is_restored) {
                 column = id_column(titles, entries, &submitted_ids);
-                all.notes.push(input.label(&id_column_note(titles, column, &links)));
-                describe_rows(titles, column, entries, &links);
+                self.notes.push(input.label(&id_column_note(titles, column, links)));
+                describe_rows(titles, column, entries, links);
             }
-            describe_grades(table, *position, &links);
+            describe_grades(table, *position, links);
             find_signs(table, column, links.published.student_copy().total());
         }
-        mark_later_responses(&mut Vec::from_iter(files.iter_mut().map(|it| &mut it.2)), &links);
-        let tables = files.iter().filter(|(_, input, _)| input.role != InputRole::Scores);
-        let class_titles = class_titles(tables.map(|(_, _, table)| table));
-        for (_, _, mut table) in files {
-            let titles = table.title_set();
-            if !titles.is_empty() && class_titles.as_ref().is_some_and(|it| *it != titles) {
-                let added = table.entries.iter_mut().filter(|entry| !entry.is_imported);
-                added.for_each(|entry| entry.source.is_supplement = true);
-            }
-            all.append(table.titles, table.entries);
-        }
-        all.drop_unknown_uploaders();
-        all.drop_repeated_entries();
-        all.entries.iter_mut().for_each(|it| it.cells.resize(all.columns.len(), String::new()));
-        all
+
+        let mut tables: Vec<_> = tables.iter_mut().map(|InputTable { table, .. }| table).collect();
+        mark_later_responses(&mut tables, links);
     }
 
     /// An export repeats the submissions that it was made from, and so do other exports.
