@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use quorate_core::{Language, phrase, tr};
 
-use super::attempts;
+use super::attempts::{self, ChosenAttempt};
 use super::columns::identifying_columns;
 use super::decisions::{Decisions, Ruling, Rulings};
 use super::entry::Entry;
@@ -28,37 +28,80 @@ pub(super) struct Assembler<'a> {
 impl Assembler<'_> {
     /// Returns one row that counts for each student, and one row for every other submission.
     pub(super) fn rows(&self) -> Vec<Row> {
-        let mut attempts = vec![Vec::new(); self.class.students.len()];
-        let mut rows = Vec::new();
-        for (index, entry) in self.entries.iter().enumerate() {
-            let student = self.class.matches[index].student();
-            if student.is_none() || !matches!(entry.work, Work::None) {
-                student.into_iter().for_each(|student| attempts[student].push(index));
-                rows.push(self.submission_row(index, student));
-            }
-        }
-        let choose = |attempts: &Vec<usize>| attempts::choose(attempts, self.entries, self.rulings);
-        let choices: Vec<_> = attempts.iter().map(choose).collect();
-        let absent = (0..choices.len()).filter(|student| choices[*student].is_none());
-        rows.extend(absent.map(|student| self.missing_row(student)));
-        rows.sort_by_key(|(position, _)| *position);
-        let mut rows: Vec<Row> = rows.into_iter().map(|(_, row)| row).collect();
-        rows.iter_mut().for_each(|row| row.student_id = unquote(&row.student_id).to_owned());
+        let choices = self.choose_attempts();
+        let mut rows = self.ordered_rows(&choices);
 
         // The index of the row that counts for each student.
         let mut counted = vec![0; choices.len()];
         for (index, row) in rows.iter().enumerate() {
-            let is_chosen = |it: &usize| choices[*it].as_ref().map(|it| it.entry) == row.entry;
-            row.student.filter(is_chosen).into_iter().for_each(|student| counted[student] = index);
+            if let Some(student) = row.student
+                && row.entry == choices[student].as_ref().map(|choice| choice.entry)
+            {
+                counted[student] = index;
+            }
         }
+
+        self.mark_other_attempts(&mut rows, &counted, &choices);
+        self.check_submitted_ids(&mut rows, &counted);
+        self.flag_namesakes(&mut rows, &counted);
+        self.flag_possible_owners(&mut rows, &counted);
+        self.add_lms_entries(&mut rows);
+        self.copy_lms_identities(&mut rows, &counted);
+        rows
+    }
+
+    /// Returns the attempt that counts for each student, if there is one.
+    fn choose_attempts(&self) -> Vec<Option<ChosenAttempt>> {
+        let mut by_student = vec![Vec::new(); self.class.students.len()];
+        for (index, entry) in self.entries.iter().enumerate() {
+            if let Some(student) = self.class.matches[index].student()
+                && !matches!(entry.work, Work::None)
+            {
+                by_student[student].push(index);
+            }
+        }
+        by_student.iter().map(|own| attempts::choose(own, self.entries, self.rulings)).collect()
+    }
+
+    /// Returns a row for each attempt, each unmatched entry and each student without an attempt
+    /// that counts, in gradebook order.
+    fn ordered_rows(&self, choices: &[Option<ChosenAttempt>]) -> Vec<Row> {
+        let mut rows = Vec::new();
+        for (index, entry) in self.entries.iter().enumerate() {
+            let student = self.class.matches[index].student();
+            if student.is_none() || !matches!(entry.work, Work::None) {
+                rows.push(self.submission_row(index, student));
+            }
+        }
+        let absent = (0..choices.len()).filter(|student| choices[*student].is_none());
+        rows.extend(absent.map(|student| self.missing_row(student)));
+
+        for (_, row) in &mut rows {
+            row.student_id = unquote(&row.student_id).to_owned();
+        }
+        rows.sort_by_key(|(position, _)| *position);
+        rows.into_iter().map(|(_, row)| row).collect()
+    }
+
+    /// Marks the attempts that were not chosen as superseded, and flags an uncertain choice.
+    fn mark_other_attempts(
+        &self,
+        rows: &mut [Row],
+        counted: &[usize],
+        choices: &[Option<ChosenAttempt>],
+    ) {
         for (index, row) in rows.iter_mut().enumerate() {
-            let Some(student) = row.student.filter(|_| row.counts_toward_grade()) else { continue };
+            let Some(student) = row.student else { continue };
+            if !row.counts_toward_grade() {
+                continue;
+            }
             if counted[student] != index {
+                // The reason for a rejection stays visible as a flag.
                 let status = RowStatus::Superseded { by: counted[student] };
                 if let RowStatus::Rejected(text) = std::mem::replace(&mut row.status, status) {
                     row.flags.push(Flag::new(FlagKind::Unreadable, text));
                 }
-            } else if let Some(rival) = choices[student].as_ref().and_then(|it| it.rival) {
+            } else if let Some(ChosenAttempt { rival: Some(rival), .. }) = choices[student] {
                 let origin = &self.entries[rival].source.origin;
                 let text = tr!(
                     self.language,
@@ -68,12 +111,6 @@ impl Assembler<'_> {
                 row.flags.push(Flag::new(FlagKind::UncertainAttempt, text));
             }
         }
-        self.check_submitted_ids(&mut rows, &counted);
-        self.flag_namesakes(&mut rows, &counted);
-        self.flag_possible_owners(&mut rows, &counted);
-        self.add_lms_entries(&mut rows);
-        self.copy_lms_identities(&mut rows, &counted);
-        rows
     }
 
     /// An LMS finds a student by the cells of its own row, but another table can have columns with
@@ -289,34 +326,46 @@ impl Assembler<'_> {
 
     /// Withholds the grades of the students to whom an unmatched submission may belong.
     fn flag_possible_owners(&self, rows: &mut [Row], counted: &[usize]) {
-        // Maps a student's row to an unmatched row.
+        // Maps a student's row to the last unmatched row that points to the student.
         let mut doubts = BTreeMap::new();
+        // The first row that may belong to any student without a submission.
         let mut anonymous = None;
+        // The first damaged link that points to no student. It may be any student's latest attempt.
         let mut damaged = None;
         for (index, row) in rows.iter_mut().enumerate() {
-            let may_be_work = |entry: &usize| {
-                row.counts_toward_grade() && self.entries[*entry].indicates_work(self.decisions)
-            };
-            let Some(entry) = row.entry.filter(|it| may_be_work(it) && !row.is_matched()) else {
+            let Some(entry_index) = row.entry else { continue };
+            let entry = &self.entries[entry_index];
+            let may_be_work = row.counts_toward_grade() && entry.indicates_work(self.decisions);
+            if row.is_matched() || !may_be_work {
                 continue;
-            };
-            let has_unknown_assignee = !self.rulings[entry].student.is_empty();
-            let entry = &self.entries[entry];
+            }
+
             let mut students = self.class.named(&row.name);
-            anonymous =
-                anonymous.or((students.is_empty() || has_unknown_assignee).then_some(index));
+            let has_unknown_assignee = !self.rulings[entry_index].student.is_empty();
+            if students.is_empty() || has_unknown_assignee {
+                anonymous.get_or_insert(index);
+            }
+
             students.extend(self.class.in_file_name(entry));
             let keys = entry.source.sender.keys().chain(entry.submitted_id());
             students.extend(keys.filter_map(|key| self.class.with_key(&key)));
-            // A damaged link that points to no student may be any student's latest attempt.
             let is_damaged = entry.submission().is_none() && !entry.link.is_empty();
-            damaged = damaged.or((is_damaged && students.is_empty()).then_some(index));
+            if is_damaged && students.is_empty() {
+                damaged.get_or_insert(index);
+            }
+
             row.possible_owners = students.into_iter().map(|student| counted[student]).collect();
             doubts.extend(row.possible_owners.iter().map(|owner| (*owner, index)));
         }
+
+        // Each student's flag names the most specific of those rows.
         for &index in counted {
-            let anonymous = anonymous.filter(|_| rows[index].status == RowStatus::Missing);
-            if let Some(other) = doubts.get(&index).copied().or(anonymous).or(damaged) {
+            let unmatched = match doubts.get(&index) {
+                Some(&other) => Some(other),
+                None if rows[index].status == RowStatus::Missing => anonymous.or(damaged),
+                None => damaged,
+            };
+            if let Some(other) = unmatched {
                 let text = tr!(
                     self.language,
                     "An unmatched submission may belong to this student: {other}.",
