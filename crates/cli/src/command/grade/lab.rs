@@ -1,9 +1,11 @@
 //! `quorate grade --lab`: runs the tests for one step of a guided lab on submitted solutions.
 
+use std::ops::Range;
+
 use quorate_assignment::{LabJob, escape_formulas};
-use quorate_core::{Argument, Language, phrase, text, tr};
+use quorate_core::{Argument, Language, Text, phrase, text, tr};
 use quorate_custom_protocol::check;
-use quorate_guided_labs::{Failure, Step, TestPlan, TestReport, TestStatus};
+use quorate_guided_labs::{Depth, Failure, Step, TestPlan, TestReport, TestStatus};
 use serde_json::{Value, json};
 
 use super::Options;
@@ -59,6 +61,72 @@ impl GradedSolution {
     }
 }
 
+/// The options that affect the test results.
+struct TestSettings {
+    depth: Depth,
+    seeds: Option<Range<u64>>,
+    minimizes: bool,
+}
+
+impl TestSettings {
+    fn new(step: Step, options: &Options) -> Result<Self, CliError> {
+        let seeds = options.seeds.as_ref().map(Seeds::range);
+        if seeds.as_ref().is_some_and(|seeds| seeds.end - seeds.start > SEEDS_MAX) {
+            let message = tr!(
+                language(),
+                "the range has more than {max} seeds",
+                max = abbreviate(&SEEDS_MAX.to_string())
+            );
+            return Err(CliError::new(message).at("--seeds"));
+        }
+        Ok(Self {
+            depth: options.depth.unwrap_or(step.grading_depth()),
+            seeds,
+            // The CSV output describes only the original runs.
+            minimizes: !options.csv || options.counterexample.is_some(),
+        })
+    }
+
+    fn plan(&self, step: Step) -> TestPlan {
+        let mut plan = TestPlan::new(step, self.depth);
+        if let Some(seeds) = &self.seeds {
+            plan = plan.with_seeds(seeds.start..=seeds.end - 1);
+        }
+        if self.minimizes { plan } else { plan.without_minimization() }
+    }
+
+    /// Identifies the tests and these settings. A saved result is reused only under the same text.
+    fn version(&self) -> String {
+        let Self { depth, seeds, minimizes } = self;
+        format!("{} {depth:?} {seeds:?} {minimizes}", tests_version())
+    }
+}
+
+/// A file that is waiting for its tests.
+struct SubmittedFile {
+    name: String,
+    /// The code to test, or `None` if the file is not text.
+    job: Option<LabJob>,
+    /// The result of an earlier run, for `--resume`.
+    saved_report: Option<TestReport>,
+}
+
+impl SubmittedFile {
+    fn read(path: &str, step: Step) -> Result<Self, CliError> {
+        let (name, bytes) = input::bytes(path)?;
+        let source = input::decode_text(&bytes, &name).ok();
+        let job =
+            source.map(|source| LabJob { name: step.to_string(), source, runs_all_tests: true });
+        Ok(Self { name, job, saved_report: None })
+    }
+
+    fn warnings(&self, language: Language) -> Vec<String> {
+        let Some(job) = &self.job else { return Vec::new() };
+        let warnings = check(lab::solution_code(&job.source)).into_iter().flatten();
+        warnings.map(|warning| warning.render(language)).collect()
+    }
+}
+
 /// An event in the testing of one file.
 enum Progress<'a> {
     Started { file: &'a str, warnings: &'a [String] },
@@ -73,68 +141,60 @@ pub(super) fn grade(
     out: &mut Out,
 ) -> Result<Status, CliError> {
     let step = lab::step_or_lab(name)?;
-    let language = globals.language;
-    let is_text = !globals.json && !options.csv;
     let mut solutions = Vec::new();
     test_files(step, options, globals, |progress| {
-        match progress {
-            // The tests of a faulty solution can take minutes, and a warning may name the cause.
-            Progress::Started { file, warnings } if is_text && !globals.quiet => {
-                print_heading(file, warnings, language, out);
-            }
-            Progress::Started { .. } => {}
-            Progress::Finished(solution) => {
-                let note = solution.note(step, language);
-                // The CSV columns are fixed, and `reason` means a failure.
-                if let Some(note) = &note
-                    && options.csv
-                {
-                    crate::out::note(&[&solution.file, tr!(language, ": "), note].concat());
-                }
-                if is_text && !(globals.quiet && solution.passed() && note.is_none()) {
-                    if globals.quiet {
-                        print_heading(&solution.file, &solution.warnings, language, out);
-                    }
-                    print(step, &solution, globals, out);
-                }
-                solutions.push(*solution);
-            }
-        }
+        print_progress(&progress, step, options, globals, out);
         out.flush();
+        if let Progress::Finished(solution) = progress {
+            solutions.push(*solution);
+        }
     })?;
-    let first_failure = solutions.iter().find_map(GradedSolution::first_failure);
-    if let Some((path, (_, failure))) = options.counterexample.as_ref().zip(first_failure) {
+
+    if let Some(path) = &options.counterexample
+        && let Some((_, failure)) = solutions.iter().find_map(GradedSolution::first_failure)
+    {
         std::fs::write(path, &failure.minimized_or_original().script)
             .map_err(|error| CliError::write_failed(&error).at(path))?;
     }
-    let passed = solutions.iter().filter(|solution| solution.passed()).count();
-    let status = match (interrupt::is_requested(), passed == solutions.len()) {
-        (true, _) => Status::Interrupted,
-        (false, true) => Status::Success,
-        (false, false) if solutions.iter().any(GradedSolution::is_incorrect) => Status::Violation,
-        (false, false) => Status::Unknown,
+
+    let status = if interrupt::is_requested() {
+        Status::Interrupted
+    } else if solutions.iter().all(GradedSolution::passed) {
+        Status::Success
+    } else if solutions.iter().any(GradedSolution::is_incorrect) {
+        Status::Violation
+    } else {
+        Status::Unknown
     };
+
+    let language = globals.language;
     if globals.json {
-        let rows: Vec<_> = solutions.iter().map(|it| to_json(step, it, language)).collect();
+        let rows: Vec<_> =
+            solutions.iter().map(|solution| to_json(step, solution, language)).collect();
         out.json(&json!({"lab": step.to_string(), "rows": rows}));
     } else if options.csv {
         out.text(&to_csv(step, &solutions, language));
     } else {
-        let total = match solutions.as_slice() {
-            [only] => text!(
-                "{passed} of {count} test passed" | "{passed} of {count} tests passed",
-                passed = only.passed_tests(),
-                count = step.tests().len()
-            ),
-            all => text!(
-                "{passed} of {count} solution passed all tests"
-                    | "{passed} of {count} solutions passed all tests",
-                count = all.len(),
-            ),
-        };
-        out.verdict(status, &globals.render(total));
+        out.verdict(status, &globals.render(summary(step, &solutions)));
     }
     Ok(status)
+}
+
+/// Counts the passed tests of a single solution, or else the solutions that passed.
+fn summary(step: Step, solutions: &[GradedSolution]) -> Text {
+    match solutions {
+        [only] => text!(
+            "{passed} of {count} test passed" | "{passed} of {count} tests passed",
+            passed = only.passed_tests(),
+            count = step.tests().len()
+        ),
+        all => text!(
+            "{passed} of {count} solution passed all tests"
+                | "{passed} of {count} solutions passed all tests",
+            passed = all.iter().filter(|solution| solution.passed()).count(),
+            count = all.len(),
+        ),
+    }
 }
 
 /// Tests the files in order, until the user interrupts.
@@ -144,66 +204,85 @@ fn test_files(
     globals: &GlobalOptions,
     mut on_progress: impl FnMut(Progress<'_>),
 ) -> Result<(), CliError> {
-    let seeds = options.seeds.as_ref().map(Seeds::range);
-    if seeds.as_ref().is_some_and(|seeds| seeds.end - seeds.start > SEEDS_MAX) {
-        return Err(CliError::new(tr!(
-            language(),
-            "the range has more than {max} seeds",
-            max = abbreviate(&SEEDS_MAX.to_string())
-        ))
-        .at("--seeds"));
-    }
-    let depth = options.depth.unwrap_or(step.grading_depth());
-    // The CSV output describes only the original runs.
-    let minimizes = !options.csv || options.counterexample.is_some();
-    let plan = || {
-        let mut plan = TestPlan::new(step, depth);
-        if let Some(seeds) = &seeds {
-            plan = plan.with_seeds(seeds.start..=seeds.end - 1);
-        }
-        if minimizes { plan } else { plan.without_minimization() }
-    };
-    let version = format!("{} {depth:?} {seeds:?} {minimizes}", tests_version());
+    let settings = TestSettings::new(step, options)?;
+    let version = settings.version();
+
     // Read all files first, so that a mistyped path is reported before any test runs.
     let mut files = Vec::new();
     for path in &options.files {
-        let (file, bytes) = input::bytes(path)?;
-        let source = input::decode_text(&bytes, &file).ok();
-        files.push((
-            file,
-            source.map(|source| LabJob { name: step.to_string(), source, runs_all_tests: true }),
-        ));
+        files.push(SubmittedFile::read(path, step)?);
     }
+
     let mut saved = SavedResults::<TestReport>::open(options.resume.as_deref())?;
-    let saved_report = |job: &LabJob| {
-        saved
-            .get(&job.cache_key(&version))
-            .filter(|it| it.tests.len() == step.tests().len())
-            .cloned()
-    };
-    let reports: Vec<_> = files.iter().map(|(_, job)| saved_report(job.as_ref()?)).collect();
-    let mut batch = TestBatch::new(files.len(), reports.iter().flatten().count(), options, globals);
+    for file in &mut files {
+        if let Some(job) = &file.job
+            && let Some(report) = saved.get(&job.cache_key(&version))
+            && report.tests.len() == step.tests().len()
+        {
+            file.saved_report = Some(report.clone());
+        }
+    }
+    let saved_count = files.iter().filter(|file| file.saved_report.is_some()).count();
+
+    let mut batch = TestBatch::new(files.len(), saved_count, options, globals);
     interrupt::install_handler();
-    for ((file, job), report) in files.into_iter().zip(reports) {
-        let warnings = job.iter().flat_map(|job| check(lab::solution_code(&job.source))).flatten();
-        let warnings: Vec<_> = warnings.map(|warning| warning.render(globals.language)).collect();
-        on_progress(Progress::Started { file: &file, warnings: &warnings });
-        let report = match (job, report) {
-            (_, Some(report)) => Ok(report),
-            (None, None) => Err(tr!(language(), "this is not a text file").to_owned()),
-            (Some(job), None) => {
-                let Some(report) = batch.test(step, plan(), lab::solution_code(&job.source)) else {
-                    break;
-                };
-                if let Ok(report) = &report {
-                    saved.save(&job.cache_key(&version), report)?;
-                }
-                report
+    for file in files {
+        let warnings = file.warnings(globals.language);
+        on_progress(Progress::Started { file: &file.name, warnings: &warnings });
+
+        let report = if let Some(report) = file.saved_report {
+            Ok(report)
+        } else if let Some(job) = &file.job {
+            let code = lab::solution_code(&job.source);
+            let Some(report) = batch.test(step, settings.plan(step), code) else { break };
+            if let Ok(report) = &report {
+                saved.save(&job.cache_key(&version), report)?;
             }
+            report
+        } else {
+            Err(tr!(language(), "this is not a text file").to_owned())
         };
-        on_progress(Progress::Finished(Box::new(GradedSolution { file, warnings, report })));
+        let solution = GradedSolution { file: file.name, warnings, report };
+        on_progress(Progress::Finished(Box::new(solution)));
     }
     Ok(())
+}
+
+/// Prints a file's heading and results as text. With `--quiet`, a file appears only after its
+/// tests, and only if it did not pass or has a note.
+fn print_progress(
+    progress: &Progress<'_>,
+    step: Step,
+    options: &Options,
+    globals: &GlobalOptions,
+    out: &mut Out,
+) {
+    let language = globals.language;
+    let is_text = !globals.json && !options.csv;
+    match progress {
+        // The tests of a faulty solution can take minutes, and a warning may name the cause.
+        Progress::Started { file, warnings } if is_text && !globals.quiet => {
+            print_heading(file, warnings, language, out);
+        }
+        Progress::Started { .. } => {}
+        Progress::Finished(solution) => {
+            let note = solution.note(step, language);
+            // The CSV columns are fixed, and `reason` means a failure.
+            if let Some(note) = &note
+                && options.csv
+            {
+                crate::out::note(&[&solution.file, tr!(language, ": "), note].concat());
+            }
+
+            let needs_attention = !solution.passed() || note.is_some();
+            if is_text && !globals.quiet {
+                print(step, solution, globals, out);
+            } else if is_text && needs_attention {
+                print_heading(&solution.file, &solution.warnings, language, out);
+                print(step, solution, globals, out);
+            }
+        }
+    }
 }
 
 fn print_heading(file: &str, warnings: &[String], language: Language, out: &mut Out) {
