@@ -69,6 +69,31 @@ impl Outcome {
     }
 }
 
+/// Completes the outcome that a record states with the Boolean result of its compare-and-set.
+fn cas_outcome(swapped: bool, stated: Option<Outcome>, has_returned: bool) -> Option<Outcome> {
+    match (swapped, stated) {
+        // Keep the evidence that the operation completed, for the audit.
+        (true, None) if !has_returned => Some(Outcome::Done),
+        (false, None | Some(Outcome::Done)) => Some(Outcome::Mismatch),
+        _ => stated,
+    }
+}
+
+/// Parses the field `name` of the record on line `number`.
+fn parse_timestamp(
+    name: &'static str,
+    value: Option<&Value<'_>>,
+    number: usize,
+) -> Result<Decimal, ReadError> {
+    value.and_then(Value::as_timestamp).ok_or_else(|| {
+        let problem = text!(
+            "invalid timestamp in \"{name}\"\nuse a non-negative number without quotes or \
+             thousands separators, such as 1250 or 1.25"
+        );
+        error_at(number, problem, value)
+    })
+}
+
 /// A parsed operation record.
 pub(super) struct Line<'a> {
     pub(super) number: usize,
@@ -118,42 +143,29 @@ impl<'a> Line<'a> {
             answer = None;
         }
 
-        let time = |name: &'static str, value: Option<&Value<'_>>| {
-            value.and_then(Value::as_timestamp).ok_or_else(|| {
-                error(
-                    text!(
-                        "invalid timestamp in \"{name}\"\nuse a non-negative number without quotes \
-                         or thousands separators, such as 1250 or 1.25"
-                    ),
-                    value,
-                )
-            })
-        };
-        let invoked = time("invoked", invoked.as_ref())?;
+        let invoked = parse_timestamp("invoked", invoked.as_ref(), number)?;
         let end = returned.as_ref().filter(|_| !is_explicitly_pending);
-        let returned = end.map(|end| time("returned", Some(end))).transpose()?;
+        let returned = end.map(|end| parse_timestamp("returned", Some(end), number)).transpose()?;
         if returned.as_ref().is_some_and(|returned| *returned < invoked) {
             return Err(error(text!("\"returned\" is earlier than \"invoked\""), end));
         }
 
         // Most compare-and-set APIs return a Boolean that indicates success.
-        let boolean = |field: &Option<Value<'_>>| field.as_ref().and_then(Value::boolean);
-        if let (true, Some(swapped), None) = (is_cas, boolean(&answer), boolean(&value)) {
-            outcome = match (swapped, outcome) {
-                (true, Some(Outcome::Mismatch | Outcome::Refused)) => {
-                    let problem = text!(
-                        "the result contradicts \"outcome\"\ncorrect one of them; after a timeout, \
-                         set \"outcome\" to \"unknown\""
-                    );
-                    return Err(error(problem, answer.as_ref()));
-                }
-                // Keep the evidence that the operation completed, for the audit.
-                (true, None) if returned.is_none() => Some(Outcome::Done),
-                (false, None | Some(Outcome::Done)) => Some(Outcome::Mismatch),
-                _ => outcome,
-            };
+        if is_cas
+            && let Some(swapped) = answer.as_ref().and_then(Value::boolean)
+            && value.as_ref().and_then(Value::boolean).is_none()
+        {
+            if swapped && matches!(outcome, Some(Outcome::Mismatch | Outcome::Refused)) {
+                let problem = text!(
+                    "the result contradicts \"outcome\"\ncorrect one of them; after a timeout, set \
+                     \"outcome\" to \"unknown\""
+                );
+                return Err(error(problem, answer.as_ref()));
+            }
+            outcome = cas_outcome(swapped, outcome, returned.is_some());
             answer = None;
         }
+
         Ok(Self {
             number,
             client,
