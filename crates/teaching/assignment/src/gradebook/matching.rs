@@ -88,46 +88,72 @@ impl Class {
         // Names alone define the class only if no roster has IDs or accounts.
         let has_keys = |entry: &Entry| entry.source.sender.keys().next().is_some();
         let requires_keys =
-            entries.iter().any(|it| it.source.listing == Listing::Roster && has_keys(it));
+            entries.iter().any(|entry| entry.source.listing == Listing::Roster && has_keys(entry));
         let names_student = |entry: &Entry| match entry.work {
             Work::None if !requires_keys => entry.source.sender != Identity::default(),
             _ => has_keys(entry),
         };
-        let listings = entries.iter().filter(|it| names_student(it)).map(|it| it.source.listing);
-        let mut class = Self {
-            matches: vec![
-                Match::Unmatched(phrase!("The student could not be identified."));
-                entries.len()
-            ],
-            listing: listings.max().unwrap_or_default(),
-            ..Self::default()
-        };
+
+        let naming = entries.iter().filter(|entry| names_student(entry));
+        let listing = naming.map(|entry| entry.source.listing).max().unwrap_or_default();
+        let unmatched = Match::Unmatched(phrase!("The student could not be identified."));
+        let mut class =
+            Self { matches: vec![unmatched; entries.len()], listing, ..Self::default() };
+
+        let remaining = class.enroll_listed(entries, rulings, names_student);
+        class.join_remaining(remaining, entries, rulings);
+        class
+    }
+
+    /// Creates the students from the rows of a roster or, if there is none, of any table. Returns
+    /// the indexes of the entries that still need a student.
+    fn enroll_listed(
+        &mut self,
+        entries: &[Entry],
+        rulings: &[Rulings],
+        names_student: impl Fn(&Entry) -> bool,
+    ) -> Vec<usize> {
         let required =
-            if class.listing == Listing::Roster { Listing::Roster } else { Listing::Responses };
-        let mut remaining = Vec::new();
+            if self.listing == Listing::Roster { Listing::Roster } else { Listing::Responses };
         let mut ordered: Vec<_> = entries.iter().enumerate().collect();
         ordered.sort_by_key(|(_, entry)| entry.source.is_supplement);
+
+        let mut remaining = Vec::new();
         for (index, entry) in ordered {
             let is_reassigned = !rulings[index].student.is_empty();
             // A reassigned form response had a wrong ID, which must not become a student.
-            let is_listed = entry.source.listing >= required
-                && names_student(entry)
-                && !(is_reassigned && entry.source.listing == Listing::Responses);
-            match is_listed.then(|| class.enroll(index, entry)).flatten() {
-                Some(student) if !is_reassigned => class.matches[index] = Match::Listed(student),
+            let has_wrong_id = is_reassigned && entry.source.listing == Listing::Responses;
+            if entry.source.listing < required || has_wrong_id || !names_student(entry) {
+                remaining.push(index);
+                continue;
+            }
+            // Any other reassigned row still lists a student, but belongs to a different one.
+            match self.enroll(index, entry) {
+                Some(student) if !is_reassigned => self.matches[index] = Match::Listed(student),
                 _ => remaining.push(index),
             }
         }
+        remaining
+    }
+
+    /// Joins each of the `remaining` entries to a student, or records why it is unmatched.
+    fn join_remaining(
+        &mut self,
+        mut remaining: Vec<usize>,
+        entries: &[Entry],
+        rulings: &[Rulings],
+    ) {
         // Without a roster, the valid submissions define the students that the others refer to.
-        remaining.sort_by_key(|it| {
-            let Rulings { student, ruling } = &rulings[*it];
-            (*ruling == Some(Ruling::Ignore), entries[*it].submission().is_none(), student.len())
+        remaining.sort_by_key(|&index| {
+            let Rulings { student, ruling } = &rulings[index];
+            (*ruling == Some(Ruling::Ignore), entries[index].submission().is_none(), student.len())
         });
         for index in remaining {
-            let student = class.join(index, &entries[index], &rulings[index]);
-            class.matches[index] = student.map_or_else(Match::Unmatched, Match::Joined);
+            self.matches[index] = match self.join(index, &entries[index], &rulings[index]) {
+                Ok(student) => Match::Joined(student),
+                Err(reason) => Match::Unmatched(reason),
+            };
         }
-        class
     }
 
     /// Adds a row of a table to the class. Returns `None` if its ID belongs to a different name,
