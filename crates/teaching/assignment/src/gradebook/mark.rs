@@ -34,24 +34,28 @@ impl Mark {
 
 /// Scores an answer. Also returns the replay of the student's actions if the task is an exercise.
 pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, Option<Judgment>) {
-    let mut replay = None;
     let missing = Mark::without_points(MarkStatus::Missing);
     if is_free_text(task) {
         return match answer.response(0) {
             Response::Text(text) if !text.trim().is_empty() => {
                 let mark = Mark::without_points(MarkStatus::NeedsScoring);
-                (Mark { text: Some(text.clone()), ..mark }, replay)
+                (Mark { text: Some(text.clone()), ..mark }, None)
             }
-            _ => (missing, replay),
+            _ => (missing, None),
         };
     }
+    if answer.is_empty() {
+        return (missing, None);
+    }
+
+    let mut replay = None;
     let failure = match &task.activity {
-        _ if answer.is_empty() => return (missing, replay),
+        // A lab's tests run later, and only if the student wrote some code.
         Some(Activity::Lab { starter, .. }) => {
             let is_unchanged = ["", starter.trim()].contains(&answer.source.trim());
             let mark =
                 if is_unchanged { missing } else { Mark::without_points(MarkStatus::Untested) };
-            return (mark, replay);
+            return (mark, None);
         }
         Some(Activity::Exercise(material)) => match (&material.exercise, &answer.solution) {
             (Some(exercise), Some(solution)) => {
@@ -62,26 +66,39 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, O
             }
             _ => Some(tr!(language, "The student submitted no solution.").to_owned()),
         },
-        Some(Activity::Example(_) | Activity::Lesson(_)) => {
-            (!answer.finished).then(|| tr!(language, "The lesson was not completed.").to_owned())
+        Some(Activity::Example(_) | Activity::Lesson(_)) if !answer.finished => {
+            Some(tr!(language, "The lesson was not completed.").to_owned())
         }
-        None => None,
+        Some(Activity::Example(_) | Activity::Lesson(_)) | None => None,
     };
-    let mut parts = Vec::from_iter(task.activity.as_ref().map(|_| failure.is_none().into()));
+    (mark_parts(task, answer, failure, replay.as_ref(), language), replay)
+}
+
+/// Scores the activity, if any, and each question as equal parts. `failure` is the reason why the
+/// activity earns no credit.
+fn mark_parts(
+    task: &Task,
+    answer: &Answer,
+    failure: Option<String>,
+    replay: Option<&Judgment>,
+    language: Language,
+) -> Mark {
+    let mut parts = Vec::new();
+    if task.activity.is_some() {
+        parts.push(Credit::from(failure.is_none()));
+    }
     let mut reasons = Vec::from_iter(failure);
-    if let Some(Judgment { caveat: Some(caveat), .. }) = &replay {
+    if let Some(Judgment { caveat: Some(caveat), .. }) = replay {
         reasons.push(caveat.render(language));
     }
+
+    // If a question is the only part, the mark's status already says that it is wrong.
     let has_several_parts = parts.len() + task.questions.len() > 1;
     for (index, question) in task.questions.iter().enumerate() {
         let response = answer.response(index);
         if question.question.is_unreadable(response) {
-            return (
-                Mark::unchecked(
-                    tr!(language, "The answer could not be read as a number.").to_owned(),
-                ),
-                replay,
-            );
+            let reason = tr!(language, "The answer could not be read as a number.");
+            return Mark::unchecked(reason.to_owned());
         }
         let credit = question.credit(response).unwrap_or(false.into());
         if has_several_parts && !credit.is_full() {
@@ -94,7 +111,7 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, O
         }
         parts.push(credit);
     }
-    (Mark::from_parts(task.points, &parts, reasons.join(" ")), replay)
+    Mark::from_parts(task.points, &parts, reasons.join(" "))
 }
 
 /// Like [`mark`], but all or nothing. If there is a goal, the questions do not count.
