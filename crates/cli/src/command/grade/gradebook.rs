@@ -318,48 +318,43 @@ fn print(gradebook: &Gradebook, globals: &GlobalOptions, out: &mut Out) {
 }
 
 fn score_table(gradebook: &Gradebook) -> Table {
-    let items = 0..gradebook.items().len();
-    let numbers = items.clone().map(|item| (item + 1).to_string());
-    let headers = [tr!(language(), "Student").to_owned(), tr!(language(), "ID").to_owned()]
-        .into_iter()
-        .chain(numbers);
-    let maximum = gradebook.items().iter().map(|task| task.points).chain([gradebook.total()]);
-    let maximum = [tr!(language(), "Maximum").to_owned(), String::new()]
-        .into_iter()
-        .chain(maximum.map(|it| it.to_string()));
-    let rows = gradebook.rows().iter().filter(|row| row.counts_toward_grade()).map(|row| {
-        let scores = items.clone().map(|item| match row.marks.get(item) {
-            Some(Mark { status: MarkStatus::NeedsScoring | MarkStatus::Untested, .. }) => {
-                "?".to_owned()
-            }
-            Some(Mark { status: MarkStatus::Missing, .. }) | None => "-".to_owned(),
-            Some(mark) => mark.points.to_string(),
-        });
-        let name = if row.name.is_empty() { &row.origin } else { &row.name };
-        let total = match (row.final_grade(), row.total()) {
-            (Some(grade), _) => grade.to_string(),
-            (None, Some(total)) => format!("{total}?"),
-            (None, None) => if row.is_rejected() { "-" } else { "?" }.to_owned(),
-        };
-        let style = if row.flags.is_empty() && row.total().is_some() {
-            style::PLAIN
-        } else {
-            style::WARNING
-        };
-        (
-            style,
-            [name.clone(), row.student_id.clone()]
-                .into_iter()
-                .chain(scores)
-                .chain([total])
-                .collect(),
-        )
-    });
-    Table {
-        headers: headers.chain([tr!(language(), "Total").to_owned()]).collect(),
-        key_columns: 2,
-        rows: [(style::DIM, maximum.collect())].into_iter().chain(rows).collect(),
+    let items = gradebook.items();
+    let mut headers = vec![tr!(language(), "Student").to_owned(), tr!(language(), "ID").to_owned()];
+    headers.extend((1..=items.len()).map(|number| number.to_string()));
+    headers.push(tr!(language(), "Total").to_owned());
+
+    let mut maximums = vec![tr!(language(), "Maximum").to_owned(), String::new()];
+    maximums.extend(items.iter().map(|task| task.points.to_string()));
+    maximums.push(gradebook.total().to_string());
+
+    let mut rows = vec![(style::DIM, maximums)];
+    for row in gradebook.rows().iter().filter(|row| row.counts_toward_grade()) {
+        let is_settled = row.flags.is_empty() && row.total().is_some();
+        let style = if is_settled { style::PLAIN } else { style::WARNING };
+        rows.push((style, score_cells(row, items.len())));
     }
+    Table { headers, key_columns: 2, rows }
+}
+
+/// Returns a student's name, ID, scores and total. `?` marks a score that is not final, and `-`
+/// means that there is no work to score.
+fn score_cells(row: &Row, item_count: usize) -> Vec<String> {
+    let name = if row.name.is_empty() { &row.origin } else { &row.name };
+    let mut cells = vec![name.clone(), row.student_id.clone()];
+    cells.extend((0..item_count).map(|item| match row.marks.get(item) {
+        Some(Mark { status: MarkStatus::NeedsScoring | MarkStatus::Untested, .. }) => {
+            "?".to_owned()
+        }
+        Some(Mark { status: MarkStatus::Missing, .. }) | None => "-".to_owned(),
+        Some(mark) => mark.points.to_string(),
+    }));
+    cells.push(match (row.final_grade(), row.total()) {
+        (Some(grade), _) => grade.to_string(),
+        (None, Some(total)) => format!("{total}?"),
+        (None, None) if row.is_rejected() => "-".to_owned(),
+        (None, None) => "?".to_owned(),
+    });
+    cells
 }
 
 fn summary(gradebook: &Gradebook, globals: &GlobalOptions) -> String {
