@@ -7,6 +7,7 @@ use quorate_assignment::{
     Assignment, CsvFormat, Decision, Gradebook, InputRole, Response, Spreadsheet, Table,
 };
 use quorate_core::Language::{self, English};
+use quorate_scenario::deflate::{Framing, pack, unpack};
 
 use super::common::{
     CATALOG, grade_files, grade_with_scores, grades, new_submission, publish, publish_file,
@@ -275,6 +276,7 @@ fn spreadsheet_of_another_assignment_is_rejected_but_not_that_of_another_version
 #[test]
 fn links_contain_no_emoticon() {
     let published = publish("[[item]]\nquestion = 'Why?'\ntype = 'text'");
+    let mut respelled = 0;
     for seed in 0..120_u32 {
         let numbers = (0..300).map(|n: u32| (n * n + seed).wrapping_mul(2_654_435_761).to_string());
         let text: String = numbers.collect();
@@ -285,5 +287,10 @@ fn links_contain_no_emoticon() {
         }
         let link = work.encode();
         assert!(["8-o", "xx-P", "8-.", "V-."].iter().all(|text| !link.contains(text)), "{seed}");
+
+        let data = link.split('.').nth(1).expect("a token");
+        let json = unpack(data, Framing::Zlib, 1 << 20).expect("a readable token");
+        respelled += usize::from(pack(&json, Framing::Zlib) != data);
     }
+    assert!(respelled > 0, "no link would have had an emoticon");
 }
