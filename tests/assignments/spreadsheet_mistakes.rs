@@ -606,6 +606,18 @@ fn check_moodle_export(book: &Gradebook, meant: &[Intention], reported: &str, co
 }
 
 #[test]
+fn edits_in_both_rows_of_a_student_do_not_conflict() {
+    let mut browser = moodle_class();
+    let sheet = browser.export();
+    let rows = Vec::from_iter((1..sheet.0.len()).filter(|row| sheet.0[*row][1] == NAMES[0]));
+    for (row, score) in [(0, "1"), (1, "2"), (0, "3"), (1, "4")] {
+        let sheet = browser.export().with(rows[row], ESSAY, score).with(rows[row], COMMENT, score);
+        assert!(!browser.import(&sheet).starts_with(','), "{score}");
+    }
+    assert_eq!(browser.grades(), "5,1,1");
+}
+
+#[test]
 fn each_edit_reaches_the_export_or_is_reported_for_any_seed() {
     let start = moodle_class();
     for seed in seeds(4, 100) {

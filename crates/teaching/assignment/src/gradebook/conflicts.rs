@@ -113,6 +113,10 @@ impl ImportedDecisions {
             let version = match edited.map(Decided::parse) {
                 Some(value) => {
                     history.record(&value.meaning(), SPREADSHEET_SALT);
+                    // An edit in the student's other row has left an older value under this key.
+                    if let (None, Some(hidden)) = (recorded, histories.get(&key)) {
+                        history.inherit(hidden);
+                    }
                     Version { value, history, origin: Origin::Edited(exported.clone()) }
                 }
                 None if was_decided => {
