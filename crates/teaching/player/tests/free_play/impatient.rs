@@ -106,7 +106,7 @@ impl Visit {
                         count.parse() == Ok(all.filter(|(_, held)| Some(*held) == write).count())
                     }
                     [count, "of", total, "has" | "have", _, _, value] => {
-                        // A node keeps an overwritten rumor. In Scuttlebutt, each node has its own x.
+                        // A node keeps an overwritten rumor. In Scuttlebutt, each node owns an x.
                         let has_one_key = self.visitor.session().meta().id != "scuttlebutt";
                         let write = Operation::parse(&words[4..].join(" "));
                         let holders = applied.iter().filter(|(node, held)| {
