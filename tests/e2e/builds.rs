@@ -61,6 +61,8 @@ fn the_single_file_plays_a_lesson_and_tests_a_lab_from_a_folder() {
     wait_for_font(&page);
     page.evaluate("location.hash = '#/gallery/manual/exploring'");
     assert!(page.select(".manual:not(:has(img))").text().contains("The simulator, with"));
+    page.evaluate("location.hash = '#/gallery/protocol/totem'");
+    page.select(".markdown p");
     page.evaluate("location.hash = '#/experiment/bully'");
     page.select(".chart .curves");
     page.evaluate("location.hash = '#/editor/labs/broadcast/1'");

@@ -106,9 +106,8 @@ fn help_can_be_requested_before_it_loads() {
 #[test]
 fn a_waiting_panel_says_so() {
     for (chunk, button, place) in [
-        ("_panels.wasm", "#tab-algorithm", "#panel [aria-busy]"),
-        ("_panels.wasm", "#setup", "#setup-panel [aria-busy]"),
-        ("_tools.wasm", "#setup", ".notices.is-floating"),
+        ("_algorithm.wasm", "#tab-algorithm", "#panel [aria-busy]"),
+        ("_setup.wasm", "#setup", ".notices.is-floating"),
     ] {
         let page =
             PageBuilder::new("#/lab?s=1.totem~500.end").with_script(&delay_fetch(chunk)).open();

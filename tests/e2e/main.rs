@@ -105,6 +105,7 @@ mod routes;
 mod scenario_forms;
 mod screen_reader;
 mod script_view;
+mod search_index;
 mod settle;
 mod sharing;
 mod simulator;

@@ -1,15 +1,16 @@
-//! What a first visitor waits for after the first picture: the search, a panel or an experiment.
+//! What a first visitor waits for after the first picture: the search, a panel, a reference page
+//! or an experiment.
 
 use std::path::Path;
 use std::time::Duration;
 
 use quorate_core::Language;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::downloads::{allow_only, report, seconds_until};
 use crate::page::{Page, PageBuilder};
 use crate::rendering_cost::thread_seconds;
-use crate::routes::{EXPERIMENTS, SEARCH, TOOLS};
+use crate::routes::{EXPERIMENTS, REFERENCE, SEARCH};
 
 /// JavaScript for the visitor's actions. `search` and `click` start the benchmark's clock.
 const VISITOR: &str = "
@@ -35,6 +36,8 @@ const VISITOR: &str = "
         (await element(css)).click();
     };";
 
+const PICTURE: &str = "simulator diagrams";
+
 struct Wait {
     label: &'static str,
     fragment: &'static str,
@@ -45,7 +48,7 @@ struct Wait {
     files: [&'static str; 2],
 }
 
-const WAITS: [Wait; 4] = [
+const WAITS: [Wait; 5] = [
     Wait {
         label: "Search, 6 s after opening the home page",
         fragment: "#/",
@@ -58,14 +61,21 @@ const WAITS: [Wait; 4] = [
         fragment: "#/lab?p=totem",
         action: "click('#tab-algorithm')",
         result: ".algorithm-body > *",
-        files: [TOOLS, "panels totem"],
+        files: [PICTURE, "algorithm totem"],
     },
     Wait {
         label: "Setup in ZAB, 2 s after the toolbar",
         fragment: "#/lab?p=zab",
         action: "click('#setup')",
         result: ".new-run-footer button",
-        files: [TOOLS, "panels zab"],
+        files: [PICTURE, "setup zab"],
+    },
+    Wait {
+        label: "Raft's reference page, interactive",
+        fragment: "#/gallery/protocol/raft",
+        action: "",
+        result: "#gallery .normal-case svg",
+        files: [REFERENCE, "raft raft_replication reference_en_raft reference_en_faq"],
     },
     Wait {
         label: "An experiment's recorded result",
@@ -77,16 +87,54 @@ const WAITS: [Wait; 4] = [
 ];
 
 #[test]
-fn nothing_waits_for_another_protocol() {
+fn nothing_waits_for_files_that_it_does_not_show() {
     for Wait { fragment, action, result, files, .. } in WAITS {
         let script = format!("{} let start; {VISITOR} {action}", allow_only(&files.join(" ")));
         PageBuilder::new(&format!("?play=0{fragment}")).with_script(&script).open().select(result);
     }
 }
 
+/// Waits for a file's request, and returns the names of the requests so far, apart from `known`.
+fn requests_until(page: &Page, file: &str, known: &str) -> Value {
+    page.wait_until(file, &format!("return requested.includes('{file}')"));
+    page.pause(Duration::from_millis(500));
+    let known = format!("'{known}'.split(' ')");
+    page.evaluate(&format!(
+        "return [...new Set(requested)].filter((it) => !{known}.includes(it)).sort()"
+    ))
+}
+
+#[test]
+fn chunks_are_prefetched_one_at_a_time() {
+    // The lists set the document's title, and load independently.
+    for (fragment, loaded, next) in [
+        ("#/", "simulator raft lists", "diagrams"),
+        ("#/lab?p=totem", "simulator diagrams totem controls lists", "setup"),
+    ] {
+        let builder = PageBuilder::new(&format!("?play=0{fragment}"));
+        let page = builder.with_script(&allow_only(loaded)).open();
+        assert_eq!(requests_until(&page, next, loaded), json!([next]), "{fragment}");
+    }
+}
+
+#[test]
+fn the_search_requests_its_code_and_its_index_at_once() {
+    let page = PageBuilder::new("#/gallery/search").with_script(&allow_only("simulator")).open();
+    let requests = requests_until(&page, "search", "simulator lists diagrams");
+    assert_eq!(requests, json!(["search", "search_en_index"]));
+}
+
+#[test]
+fn a_reference_page_requests_its_code_at_once() {
+    let builder = PageBuilder::new("#/gallery/protocol/raft");
+    let page = builder.with_script(&allow_only("simulator")).open();
+    let requests = requests_until(&page, "lists", "simulator");
+    assert_eq!(requests, json!(["diagrams", "lists", "raft", "reference"]));
+}
+
 #[test]
 fn setup_loads_the_protocol_that_is_chosen() {
-    let script = allow_only(&format!("{TOOLS} panels zab"));
+    let script = allow_only(&format!("{PICTURE} setup zab"));
     let page = PageBuilder::new("?play=0#/lab?p=zab").with_script(&script).open();
     page.select("#setup").click();
     page.select(".new-run select").press("Totem");

@@ -66,6 +66,8 @@ fn assert_opens_new_pages_offline(page: &Page) {
     page.wait_for_step("vector-clocks/basics", 2);
     page.evaluate("location.hash = '#/gallery/search?q=merkle'");
     page.select(".result-list a");
+    page.evaluate("location.hash = '#/gallery/protocol/totem'");
+    page.select("#gallery .markdown p");
     page.evaluate("location.hash = '#/gallery/manual/hosting'");
     page.find("heading", "Offline use");
 }
@@ -127,7 +129,7 @@ fn a_returning_visitor_gets_a_still_after_a_redeploy() -> io::Result<()> {
     deploy(&directory, 'a')?;
     let builder = PageBuilder::new(RUN).with_site(directory.clone()).with_service_worker();
     // The app cannot replace the still without this chunk.
-    let page = builder.with_script(&delay_fetch("_rest.wasm")).open();
+    let page = builder.with_script(&delay_fetch("_reference.wasm")).open();
     page.wait_until("the claim", IS_CONTROLLED);
 
     deploy(&directory, 'b')?;

@@ -2,8 +2,11 @@
 
 use serde_json::json;
 
+use crate::downloads::allow_only;
+use crate::loading::delay_fetch;
 use crate::page::PageBuilder;
 use crate::preferences::OVERFLOWING_ELEMENTS;
+use crate::routes::REFERENCE;
 
 #[test]
 fn protocol_page_shows_reference_sections() {
@@ -46,6 +49,40 @@ fn table_cells_link_to_runs() {
     page.find_by_prefix("link", "12").click();
     page.wait_until("the run", "return !document.querySelector('.comparison-table')");
     page.wait_for_text("This took 12 messages between servers");
+}
+
+/// Without its protocol, a measurement or a link would be left out silently.
+#[test]
+fn a_page_waits_for_the_protocols_that_it_runs() {
+    for (path, complete) in [
+        ("table", "tbody:has(.squares):not(:has(a[href='']))"),
+        ("manual/links-and-scripts", ".manual a[href^='#/lab?s=1.raft']"),
+    ] {
+        let script = allow_only(&format!("{REFERENCE} texts"));
+        let page = PageBuilder::new(&format!("#/gallery/{path}")).with_script(&script).open();
+        page.wait_until("a protocol's request", "return requested.includes('raft')");
+        assert_eq!(page.select("#gallery [aria-busy]").text(), "Loading…", "{path}");
+        page.evaluate("release()");
+        page.select(complete);
+    }
+}
+
+#[test]
+fn a_page_stays_while_its_translation_loads() {
+    let builder = PageBuilder::new("#/gallery/faq?section=zxid");
+    let page = builder.with_script(&delay_fetch("zh-CN_faq.json")).open();
+    page.select("#section-zxid ~ .faq-evidence svg");
+    page.select("#section-push-and-pull").click();
+    let english = page.select("#section-zxid").text();
+    page.find("button", "中文").click();
+    page.find("button", "English");
+    assert_eq!(page.select("#section-zxid").text(), english);
+    page.evaluate("release()");
+    page.wait_until(
+        "the translation",
+        "return /[一-龥]/.test(document.querySelector('#section-zxid').textContent)",
+    );
+    assert_eq!(page.evaluate("return document.querySelectorAll('.faq-entry[open]').length"), 2);
 }
 
 #[test]

@@ -6,18 +6,20 @@ use crate::downloads::{LESSON, allow_only};
 use crate::page::PageBuilder;
 
 const LISTS: &str = "simulator lists";
-pub(crate) const TOOLS: &str = "simulator diagrams views exercises controls tools";
+const TOOLS: &str = "simulator diagrams controls setup tools";
+pub(crate) const REFERENCE: &str = "simulator diagrams lists reference";
 pub(crate) const EXPERIMENTS: &str = "simulator diagrams experiments";
-pub(crate) const SEARCH: &str = "simulator lists search search_index";
+pub(crate) const SEARCH: &str = "simulator search texts";
 /// Selects a page of text that has loaded. Its only controls are the tabs.
 const TEXT: &str = "main.gallery:not(:has([aria-busy])) .section-tabs a:not([aria-current])";
+const OTHER_TAB: &str = ".course-page, .family-group";
 
 /// Returns the chunks of a page, and selectors for its main control and for that control's effect.
 fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
     let protocols = PROTOCOLS.iter().map(|protocol| protocol.meta().id.replace('-', "_"));
     let protocols = Vec::from_iter(protocols).join(" ");
-    let catalog = format!("{TOOLS} panels authoring lists catalog {protocols}");
-    let rest = format!("{catalog} rest texts");
+    let catalog =
+        format!("{TOOLS} algorithm views exercises panels authoring lists catalog {protocols}");
     let editor = format!("{TOOLS} interpreter editor texts");
     match fragment.trim_start_matches("#/") {
         "learn" => (LISTS.into(), ".course-start .is-primary", LESSON),
@@ -27,18 +29,21 @@ fn page_at(fragment: &str) -> (String, &'static str, &'static str) {
         "gallery/lectures" => (LISTS.into(), ".course-page > header .button", ".is-omitted"),
         "gallery/compare" => (LISTS.into(), ".is-pairs a", ".is-comparison"),
         "gallery/rules" => (catalog, ".accordion summary", "[open] .rule-list button"),
-        "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
-            (rest, TEXT, ".course-page, .family-group")
+        "gallery/concepts" | "gallery/faq" => (format!("{REFERENCE} texts"), TEXT, OTHER_TAB),
+        "gallery/table" | "gallery/manual/teaching" => {
+            (format!("{REFERENCE} texts {protocols}"), TEXT, OTHER_TAB)
         }
         "gallery/search?q=leader+election" => (SEARCH.into(), ".result-list a", LESSON),
         "experiment/" => (EXPERIMENTS.into(), "main .is-primary", "main progress"),
         "editor" => (editor, ".code-toolbar button", "[aria-label=Pause]"),
         "editor/labs" => (editor, "main a[href$='broadcast/1']", ".code-area .ace_line"),
-        "assignment" => {
-            (format!("{TOOLS} assignments"), "main a[href$='compose']", ".assignment input")
-        }
+        "assignment" => (
+            format!("{TOOLS} exercises assignments"),
+            "main a[href$='compose']",
+            ".assignment input",
+        ),
         "assignment/grade" => (
-            format!("{TOOLS} assignments {protocols}"),
+            format!("{TOOLS} exercises assignments {protocols}"),
             "main:has(.gradebook-inputs) a[href='#/assignment']",
             ".assignment-start",
         ),

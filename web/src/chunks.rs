@@ -38,6 +38,7 @@ use crate::platform::deferred::{
     Chunk, Deferred, DeferredComponent as Part, Loaded, Loader, LoadingChunk, UiChunk, enter,
 };
 use crate::platform::needs::Needs;
+use crate::platform::priority::Priority;
 use crate::script_api::ScriptApi;
 use crate::simulator::choice_prompt::ChoicePrompt;
 use crate::simulator::cluster_view::{ActionMenu, ViewButtons};
@@ -97,7 +98,11 @@ components! {
     // These are always loaded. They are listed so that lower layers can show them.
     Simulator {
         Part::SimulatorTools => html! {
-            <><RunControls /><PresentButton /><Deferred part={Part::Share} /></>
+            <>
+                <RunControls />
+                <PresentButton />
+                <Deferred part={Part::Share} priority={Priority::Next} />
+            </>
         },
         Part::Home { is_live } => html! { <HomePage {is_live} /> },
         Part::RunTitle => html! { <RunTitle /> },
@@ -131,6 +136,13 @@ components! {
         Part::Figure => html! { <Figure /> },
         Part::ScriptApi => html! { <ScriptApi /> },
     }
+    Setup {
+        Part::Setup => html! { <SetupDialog /> },
+        Part::NewRunForm => html! { <NewRunForm /> },
+    }
+    Algorithm {
+        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
+    }
     Tools {
         Part::GridSummary => html! { <GridSummary /> },
         Part::Clocks => html! { <Clocks /> },
@@ -140,16 +152,13 @@ components! {
         Part::PropertiesPanel => html! { <PropertiesPanel /> },
         Part::HistoryPanel => html! { <HistoryPanel /> },
         Part::EventsPanel => html! { <EventsPanel /> },
-        Part::Setup => html! { <SetupDialog /> },
         Part::NodeSettings(node) => html! { <NodeSettings {node} /> },
         Part::Share => html! { <ShareButton /> },
         Part::ReportProblem => html! { <ReportProblem /> },
     }
     Panels {
-        Part::AlgorithmPanel => html! { <AlgorithmPanel /> },
         Part::VerifyPanel => html! { <VerifyPanel /> },
         Part::Counterexample => html! { <CounterexamplePage /> },
-        Part::NewRunForm => html! { <NewRunForm /> },
         Part::ScriptPanel => html! { <ScriptPanel /> },
     }
     Authoring {
@@ -168,8 +177,10 @@ components! {
         Part::BugList => html! { <BugList /> },
         Part::OpenForm => html! { <OpenForm /> },
     }
-    Rest {
+    Reference {
         Part::ReferencePage => html! { <ReferencePage /> },
+    }
+    Rest {
         Part::HistoryFile => html! { <HistoryDialog /> },
         Part::Help => html! { <Help /> },
     }
@@ -202,6 +213,8 @@ fn load(chunk: UiChunk) -> LoadingChunk {
             UiChunk::Views => enter!(views),
             UiChunk::Exercises => enter!(exercises),
             UiChunk::Controls => enter!(controls),
+            UiChunk::Setup => enter!(setup),
+            UiChunk::Algorithm => enter!(algorithm),
             UiChunk::Tools => enter!(tools),
             UiChunk::Panels => enter!(panels),
             UiChunk::Authoring => enter!(authoring),
@@ -219,6 +232,7 @@ fn load(chunk: UiChunk) -> LoadingChunk {
                 Some(chunk)
             }
             UiChunk::Assignments => enter!(assignments),
+            UiChunk::Reference => enter!(reference),
             UiChunk::Rest => enter!(rest),
             // The editor chunk omits the code that it shares with the interpreter, so load the
             // interpreter first.
@@ -268,14 +282,24 @@ fn controls() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Controls as usize }>, ..SIMULATOR })
 }
 
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(setup, fallible))]
+fn setup() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Setup as usize }>, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(algorithm, fallible))]
+fn algorithm() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Algorithm as usize }>, ..SIMULATOR })
+}
+
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
 fn tools() -> Loaded {
-    Ok(Chunk { render: render::<{ UiChunk::Tools as usize }>, open_lesson, ..SIMULATOR })
+    Ok(Chunk { render: render::<{ UiChunk::Tools as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(panels, fallible))]
 fn panels() -> Loaded {
-    Ok(Chunk { render: render::<{ UiChunk::Panels as usize }>, open_lesson, ..SIMULATOR })
+    Ok(Chunk { render: render::<{ UiChunk::Panels as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(authoring, fallible))]
@@ -291,6 +315,11 @@ fn lists() -> Loaded {
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(catalog, fallible))]
 fn catalog() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Catalog as usize }>, open_lesson, ..SIMULATOR })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(reference, fallible))]
+fn reference() -> Loaded {
+    Ok(Chunk { render: render::<{ UiChunk::Reference as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(rest, fallible))]
@@ -322,7 +351,7 @@ fn previews() -> Loaded {
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(editor, fallible))]
 fn editor() -> Loaded {
     jobs::install_lab_tests();
-    Ok(Chunk { render: render::<{ UiChunk::Editor as usize }>, open_lesson, ..SIMULATOR })
+    Ok(Chunk { render: render::<{ UiChunk::Editor as usize }>, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(assignments, fallible))]

@@ -25,17 +25,17 @@ function createLoaders(manifest, getExports) {
     return response;
   };
 
-  // A text file maps names to texts. The bundle has them all, so the offline cache and the
-  // single-file build store only the bundle, and return it for any text.
+  // A text file maps names to texts. The files that share a hash also have a bundle with them all.
+  // The offline cache and the single-file build store only that, and return it for any of them.
   const texts = {};
   const downloadTexts = memoize(async (file) => {
     Object.assign(texts, await (await get(`${file}.json`)).json());
   });
   const loadText = async (name) => {
-    let file = `${manifest.texts}_${name.replaceAll("/", "_")}`;
-    // The experiments' recorded results and the search indexes are not in the bundle.
+    const stem = name.startsWith("search/") ? manifest.search : manifest.texts;
+    let file = `${stem}_${name.replaceAll("/", "_")}`;
+    // The experiments' recorded results are in no bundle.
     if (name.startsWith("results/")) file = manifest.texts.replace("text-", "results-");
-    if (name.startsWith("search/")) file = file.replace("text-", "search-");
     if (!(name in texts)) await downloadTexts(file);
     return texts[name];
   };

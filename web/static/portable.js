@@ -16,7 +16,8 @@
   const blobUrl = (content, type) => URL.createObjectURL(new Blob([content], { type }));
 
   window.fetch = async (name) => {
-    const read = files.get(name.startsWith("text-") ? find(/^text-/) : name);
+    // A bundle stands in for each text with the same hash.
+    const read = files.get(name.replace(/^(text-[0-9a-f]+)_.*/, "$1_all.json"));
     const headers = { "Content-Type": "application/wasm" };
     return new Response(read?.(), { status: read ? 200 : 404, headers });
   };

@@ -103,7 +103,7 @@ addEventListener("message", (event) => event.waitUntil(fillCache().catch(() => {
 addEventListener("fetch", (event) => {
   const url = new URL(event.request.url);
   const path = (url.origin + url.pathname).replace(registration.scope, "");
-  // The bundle stands in for each lesson, script and manual page of the same build.
+  // A bundle stands in for each text with the same hash, such as a lesson or a part of the index.
   const file = path.replace(/^(text-[0-9a-f]+)_.*/, "$1_all.json");
   const name = ["", "index.html"].includes(file) ? PAGE : file;
   // `boot.js` fetches the page to find out whether the server is reachable.

@@ -13,6 +13,7 @@ use yew::{
 use crate::navigation::{
     REDUCED_MOTION, STORAGE_KEY, assignment_item, initial_state, use_url_routing,
 };
+use crate::pages::gallery::GalleryLoader;
 use crate::pages::simulator::SimulatorPage;
 use crate::platform::browser::{self, use_media_query};
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
@@ -101,7 +102,7 @@ pub(crate) fn App() -> Html {
                     <Deferred part={DeferredComponent::Assignment(AssignmentPart::ReturnLink)} />
                 }
                 if has_gallery {
-                    { deferred_page(DeferredComponent::Gallery) }
+                    <GalleryLoader />
                 }
                 { dialogs(&app) }
                 if !is_embedded {

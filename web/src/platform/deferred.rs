@@ -136,7 +136,7 @@ pub(crate) async fn load(chunk: UiChunk) {
     load_with(chunk, Priority::Visible).await;
 }
 
-async fn load_with(chunk: UiChunk, priority: Priority) {
+pub(super) async fn load_with(chunk: UiChunk, priority: Priority) {
     for next in chunk.missing() {
         // Loading the catalog requests every protocol at once, which would hold up the user's next
         // click for seconds. That request also repeats any of these that fail.
@@ -197,13 +197,12 @@ pub(crate) fn use_chunk(chunk: Option<UiChunk>, priority: Priority) -> bool {
     use_effect_with((missing, priority), move |&(missing, priority)| {
         if let Some(chunk) = missing {
             spawn_local(async move {
-                // The picture comes first, and the panels before the chunks that build on them.
+                // The picture comes first.
                 if chunk.includes(UiChunk::Diagrams) {
                     load_with(UiChunk::Diagrams, priority).await;
                 }
                 if priority == Priority::Visible {
-                    let has_panels = chunk.includes(UiChunk::Tools);
-                    UiChunk::prefetch(if has_panels { UiChunk::Tools } else { chunk });
+                    chunk.prefetch();
                 }
                 load_with(chunk, priority).await;
                 update.force_update();
@@ -224,7 +223,7 @@ pub(crate) enum DeferredComponent {
     CourseNavigation,
     /// The links at the end of a chapter.
     ChapterLinks,
-    /// The example gallery.
+    /// The pages of the gallery, except the search.
     Gallery,
     /// The page of the incident with this ID.
     IncidentPage(&'static str),

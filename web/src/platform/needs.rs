@@ -12,7 +12,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use yew::platform::spawn_local;
 use yew::{hook, use_effect_with, use_force_update};
 
-use super::deferred::{Loaded, UiChunk, enter, retry};
+use super::deferred::{Loaded, UiChunk, enter, load_with, retry};
 use super::part_loaders;
 use super::priority::Priority;
 
@@ -146,6 +146,16 @@ impl Needs {
         self.are_met()
     }
 
+    /// Starts the downloads for a component that is itself still loading. That component reports a
+    /// failure and retries.
+    pub(crate) fn prefetch(self) {
+        if !self.are_met() {
+            spawn_local(async move {
+                Priority::Visible.run(self.try_load()).await;
+            });
+        }
+    }
+
     /// Retries until every download has succeeded. Boxing keeps one copy of this code.
     pub(crate) fn load(self) -> Pin<Box<dyn Future<Output = ()>>> {
         Box::pin(async move {
@@ -186,11 +196,12 @@ pub(crate) fn use_needs(needs: Option<Needs>) -> bool {
 pub(crate) fn use_prefetch(lesson: Option<CatalogExample>) {
     use_effect_with(lesson.map(Needs::example).filter(|needs| !needs.are_met()), |missing| {
         if let Some(needs) = missing.clone() {
-            // A failure needs no message, because opening the lesson tries again.
-            spawn_local(Priority::Next.run(async move {
-                UiChunk::Diagrams.prefetch();
-                needs.try_load().await;
-            }));
+            // One after the other, because a click shares the connection with all that have begun.
+            spawn_local(async move {
+                load_with(UiChunk::Diagrams, Priority::Next).await;
+                // A failure needs no message, because opening the lesson tries again.
+                Priority::Next.run(needs.try_load()).await;
+            });
         }
     });
 }

@@ -20,7 +20,7 @@ pub(crate) enum Priority {
     /// The user is waiting for it.
     #[default]
     Visible,
-    /// The page's main button needs it.
+    /// A button of the page needs it, which the user has not pressed yet.
     Next,
     /// Anything else.
     Background,

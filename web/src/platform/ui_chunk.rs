@@ -1,23 +1,27 @@
 //! The chunks of the UI and their dependencies. The site builder includes this file too, because it
 //! omits the code of a chunk's dependencies from that chunk's file.
 
-/// The chunks of the UI. An embed loads only those before [`Self::Tools`] that it uses.
+/// The chunks of the UI, in the order in which they load in the background.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum UiChunk {
     /// The yew framework, and the simulator page's controls and lesson strip.
     Simulator,
     /// The renderer for a protocol's diagrams.
     Diagrams,
+    /// The menus, the space-time diagram and the scripting API, which follow the picture. A
+    /// figure's layout is here too, so that no other embed waits for it.
+    Controls,
+    /// The Setup dialog, and the forms for settings.
+    Setup,
+    /// The inspector, the other dialogs, and the panels that every kind of run has.
+    Tools,
+    /// The pseudocode.
+    Algorithm,
     /// The views of two runs and of large clusters.
     Views,
     /// Goals, graded questions and submissions.
     Exercises,
-    /// The menus, the space-time diagram and the scripting API, which follow the picture. A
-    /// figure's layout is here too, so that no other embed waits for it.
-    Controls,
-    /// The inspector, the dialogs, and the panels that every kind of run has.
-    Tools,
-    /// The pseudocode, the checkers' forms, and the forms that start a new run.
+    /// The checkers' forms and the script editor.
     Panels,
     /// The lesson editor and the handouts.
     Authoring,
@@ -27,7 +31,9 @@ pub(crate) enum UiChunk {
     Search,
     /// All Rust protocols, and the components that need them.
     Catalog,
-    /// The manual, the reference pages, and the checker for history files.
+    /// The reference pages and the manual, without their texts and protocols.
+    Reference,
+    /// The help dialog, and the checker for history files.
     Rest,
     /// The experiments, without their protocols.
     Experiments,
@@ -42,18 +48,21 @@ pub(crate) enum UiChunk {
 }
 
 impl UiChunk {
-    pub(crate) const ALL: [Self; 17] = [
+    pub(crate) const ALL: [Self; 20] = [
         Self::Simulator,
         Self::Diagrams,
+        Self::Controls,
+        Self::Setup,
+        Self::Tools,
+        Self::Algorithm,
         Self::Views,
         Self::Exercises,
-        Self::Controls,
-        Self::Tools,
         Self::Panels,
         Self::Authoring,
         Self::Lists,
         Self::Search,
         Self::Catalog,
+        Self::Reference,
         Self::Rest,
         Self::Experiments,
         Self::Jobs,
@@ -66,16 +75,23 @@ impl UiChunk {
     const fn dependencies(self) -> &'static [Self] {
         match self {
             Self::Simulator => &[],
-            Self::Diagrams | Self::Lists => &[Self::Simulator],
-            Self::Views | Self::Exercises | Self::Controls | Self::Experiments | Self::Previews => {
-                &[Self::Diagrams]
+            Self::Diagrams | Self::Lists | Self::Search => &[Self::Simulator],
+            Self::Controls
+            | Self::Setup
+            | Self::Algorithm
+            | Self::Views
+            | Self::Exercises
+            | Self::Experiments
+            | Self::Previews => &[Self::Diagrams],
+            Self::Tools => &[Self::Controls, Self::Setup],
+            Self::Panels | Self::Editor => &[Self::Tools],
+            Self::Authoring | Self::Assignments => &[Self::Tools, Self::Exercises],
+            Self::Reference => &[Self::Diagrams, Self::Lists],
+            // The app loads these two in the background, and through them the earlier chunks.
+            Self::Catalog => {
+                &[Self::Algorithm, Self::Views, Self::Panels, Self::Authoring, Self::Lists]
             }
-            Self::Tools => &[Self::Views, Self::Exercises, Self::Controls],
-            Self::Panels | Self::Editor | Self::Assignments => &[Self::Tools],
-            Self::Authoring => &[Self::Panels],
-            Self::Search => &[Self::Lists],
-            Self::Catalog => &[Self::Lists, Self::Authoring],
-            Self::Rest => &[Self::Catalog],
+            Self::Rest => &[Self::Catalog, Self::Reference],
             Self::Jobs => &[Self::Experiments],
         }
     }

@@ -1,5 +1,6 @@
 //! The reference texts, which the build script renders from Markdown.
 
+use quorate_catalog::TextFile;
 use quorate_core::{Language, PerLanguage, Phrase};
 
 /// The reference text of each protocol, from `content/reference` and `content/topics`.
@@ -17,14 +18,35 @@ pub static FAQ: &[FaqEntry] = include!(concat!(env!("OUT_DIR"), "/faq.rs"));
 /// The vocabulary of the search, from `content/search.toml`.
 pub static VOCABULARY: Vocabulary = include!(concat!(env!("OUT_DIR"), "/vocabulary.rs"));
 
-/// A string in each language, in the order of [`Language::ALL`].
+/// Returns the files with the texts of [`REFERENCES`], [`CONCEPTS`] and [`FAQ`].
+pub fn text_files(language: Language) -> impl Iterator<Item = TextFile> {
+    let references = REFERENCES.iter().map(move |reference| reference.file(language));
+    references.chain([concepts_file(language), faq_file(language)])
+}
+
+/// The file that the web app must fetch before it reads the texts of [`CONCEPTS`].
+pub fn concepts_file(language: Language) -> TextFile {
+    CONCEPTS[0].title.files[language]
+}
+
+/// The same for [`FAQ`].
+pub fn faq_file(language: Language) -> TextFile {
+    FAQ[0].text.title.files[language]
+}
+
+/// A string in each language.
 #[derive(Clone, Copy)]
-pub struct LocalizedText(PerLanguage<&'static str>);
+pub struct LocalizedText {
+    /// The files with all texts of the page. U+001F ends each text.
+    files: &'static PerLanguage<TextFile>,
+    index: usize,
+}
 
 impl LocalizedText {
-    /// Returns one translation.
+    /// Returns one translation, which is empty until its file has been fetched.
     pub fn get(self, language: Language) -> &'static str {
-        self.0[language]
+        let file = self.files[language].get().unwrap_or_default();
+        file.split('\x1f').nth(self.index).unwrap_or_default()
     }
 }
 
@@ -47,6 +69,11 @@ impl Reference {
     /// Looks up a reference by protocol ID.
     pub fn find(protocol: &str) -> Option<&'static Self> {
         REFERENCES.iter().find(|reference| reference.protocol == protocol)
+    }
+
+    /// The file that the web app must fetch before it reads the texts.
+    pub fn file(&self, language: Language) -> TextFile {
+        self.title.files[language]
     }
 }
 

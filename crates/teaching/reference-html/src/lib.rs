@@ -16,6 +16,6 @@ pub mod table;
 
 pub use content::{
     CONCEPT_TITLES, CONCEPTS, Concept, FAQ, FaqEntry, LocalizedText, REFERENCES, Reference,
-    Section, TERMS, VOCABULARY, Vocabulary,
+    Section, TERMS, VOCABULARY, Vocabulary, concepts_file, faq_file, text_files,
 };
 pub use normal_case::Recording;

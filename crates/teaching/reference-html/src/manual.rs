@@ -1,6 +1,6 @@
 //! The manual. The build script finds its pages in `docs`.
 
-use quorate_catalog::{PROTOCOLS, TextFile, example};
+use quorate_catalog::{TextFile, example};
 use quorate_core::{Language, PerLanguage};
 use quorate_scenario::{decode, link};
 
@@ -101,6 +101,7 @@ impl ManualPage {
     /// Renders the page without its title. `url` gives the URL of each link within the manual.
     /// Links to other files of the repository become plain text, because the site lacks them.
     /// `images_url` leads to [`IMAGE_DIRECTORY`]. Without it, each image becomes its alt text.
+    /// A scenario becomes a link if its protocol is installed and loaded.
     pub fn html(
         &self,
         language: Language,
@@ -190,7 +191,7 @@ fn link_target(code: &str) -> Option<String> {
         return Some(format!("#/lab?preset={code}"));
     }
     // A bare protocol name is also a valid scenario, but should not become a link.
-    let scenario = code.contains(['~', '\n']).then(|| decode(code, PROTOCOLS).ok()).flatten()?;
+    let scenario = code.contains(['~', '\n']).then(|| decode(code, &[]).ok()).flatten()?;
     Some(format!("#/lab?s={}", link(&scenario.scenario)))
 }
 
@@ -200,7 +201,8 @@ mod tests {
 
     #[test]
     fn scenarios_and_examples_are_linked() {
-        let first = PROTOCOLS[0].meta();
+        quorate_catalog::install_names();
+        let first = quorate_catalog::DEFAULT_PROTOCOL.meta();
         let (protocol, example) = (first.id, quorate_catalog::DEFAULT_LESSON.1);
         let text = format!("<p><code>{protocol}/{example}</code>, <code>{protocol}</code></p>");
         let linked_html = add_links(&text);

@@ -3,20 +3,43 @@
 //! Most terms are pairs of tokens that occur once, so a list of all terms would be larger than the
 //! texts. A corpus stores only the tokens, and forms the pairs that a query asks for.
 //!
-//! The first line of its stored form lists the distinct tokens, most frequent first. Every other
-//! line is a text, with one character for each token, and a space where two are not adjacent.
+//! Its [`Dictionary`] lists the distinct tokens, most frequent first. Their occurrences are divided
+//! among the word files by first character. In a word file, the corpus has a line for each token,
+//! with two tab-separated columns. Each column has one character for each occurrence: the distance
+//! from the previous occurrence's text, and the adjacent token that follows, or a space.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use quorate_core::Language;
+
+use crate::files::{Files, WORD_FILES, word_file, word_file_number};
+use crate::index::SECTION_BREAK;
 use crate::tokens::{IRREGULAR_STEMS, Token, stem, tokens};
 
-/// The character that stands for the most frequent token.
+/// The character that stands for zero.
 const FIRST_CODE: char = '#';
 const GAP: char = ' ';
 
+/// The stored form of a corpus.
+pub(crate) struct Stored {
+    /// The number of texts and the tokens, separated by spaces.
+    pub(crate) dictionary: String,
+    /// Its section of each word file.
+    pub(crate) sections: Vec<String>,
+}
+
+/// A token's line in a word file.
+#[derive(Clone, Default)]
+struct Line {
+    last_text: usize,
+    distances: String,
+    followers: String,
+}
+
 /// Returns the stored form of some lowercase texts.
-pub(crate) fn write(texts: &[String]) -> String {
+pub(crate) fn write(texts: &[String]) -> Stored {
+    // Frequent tokens get the shortest codes.
     let texts = Vec::from_iter(texts.iter().map(|text| tokens(text)));
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for token in texts.iter().flatten() {
@@ -24,65 +47,97 @@ pub(crate) fn write(texts: &[String]) -> String {
     }
     let mut dictionary = Vec::from_iter(counts.keys().copied());
     dictionary.sort_by_cached_key(|token| Reverse(counts[token]));
-    let codes: BTreeMap<&str, char> = dictionary.iter().copied().zip(FIRST_CODE..).collect();
-    let mut stored = dictionary.join(" ");
-    for text in texts {
-        stored.push('\n');
-        for (position, token) in text.iter().enumerate() {
-            if position > 0 && !token.is_adjacent {
-                stored.push(GAP);
-            }
-            stored.push(codes[token.text]);
+    let positions: BTreeMap<&str, usize> = dictionary.iter().copied().zip(0..).collect();
+
+    let mut lines = vec![Line::default(); dictionary.len()];
+    for (number, text) in texts.iter().enumerate() {
+        for (index, token) in text.iter().enumerate() {
+            let line = &mut lines[positions[token.text]];
+            line.distances.push(encode(number - line.last_text));
+            line.last_text = number;
+            line.followers.push(match text.get(index + 1) {
+                Some(next) if next.is_adjacent => encode(positions[next.text]),
+                _ => GAP,
+            });
         }
     }
-    stored
+
+    let mut sections = vec![String::new(); WORD_FILES];
+    for (token, line) in dictionary.iter().zip(&lines) {
+        sections[word_file_number(token)].extend([&line.distances, "\t", &line.followers, "\n"]);
+    }
+    Stored { dictionary: format!("{} {}", texts.len(), dictionary.join(" ")), sections }
 }
 
-/// The position in the dictionary of the token that a character stands for.
-fn position(code: char) -> usize {
+fn encode(number: usize) -> char {
+    (FIRST_CODE..).nth(number).expect("there are more characters than tokens or texts")
+}
+
+fn decode(code: char) -> usize {
     (FIRST_CODE..code).count()
 }
 
-pub(crate) struct Corpus<'a> {
-    dictionary: Vec<&'a str>,
-    texts: Vec<&'a str>,
-    /// For each token of the dictionary, where it occurs.
-    occurrences: Vec<Vec<Occurrence>>,
+/// The part of a corpus that is in the index file.
+pub(crate) struct Dictionary<'a> {
+    pub(crate) text_count: usize,
+    tokens: Vec<&'a str>,
+    /// The tokens of each word file, in the order of their lines.
+    tokens_by_file: Vec<Vec<&'a str>>,
+    language: Language,
+    /// The position of the corpus's section in a word file.
+    section: usize,
 }
 
-#[derive(Clone, Copy)]
-struct Occurrence {
-    text: usize,
-    /// The code of the adjacent token that follows, or [`GAP`].
-    next: char,
+impl<'a> Dictionary<'a> {
+    pub(crate) fn read(stored: &'a str, language: Language, section: usize) -> Option<Self> {
+        let mut values = stored.split_terminator(' ');
+        let text_count = values.next()?.parse().ok()?;
+        let tokens = Vec::from_iter(values);
+        let mut tokens_by_file = vec![Vec::new(); WORD_FILES];
+        for token in &tokens {
+            tokens_by_file[word_file_number(token)].push(*token);
+        }
+        Some(Self { text_count, tokens, tokens_by_file, language, section })
+    }
+
+    /// Visits the terms that begin with the token of a line. Returns `None` if it is malformed.
+    fn visit_line(
+        &self,
+        token: &str,
+        line: &str,
+        visit: &mut dyn FnMut(&str, usize),
+    ) -> Option<()> {
+        let (distances, followers) = line.split_once('\t')?;
+        let mut followers = followers.chars();
+        let term = stem(token);
+        let mut pair = String::new();
+        let mut text = 0;
+        for distance in distances.chars() {
+            text += decode(distance);
+            if text >= self.text_count {
+                return None;
+            }
+            visit(term, text);
+            let next = followers.next()?;
+            if next != GAP {
+                pair.clear();
+                pair.push_str(token);
+                pair.push_str(self.tokens.get(decode(next))?);
+                visit(stem(&pair), text);
+            }
+        }
+        Some(())
+    }
+}
+
+pub(crate) struct Corpus<'a> {
+    dictionary: &'a Dictionary<'a>,
+    files: &'a Files<'a>,
 }
 
 impl<'a> Corpus<'a> {
-    pub(crate) fn read(stored: &'a str) -> Option<Self> {
-        let mut lines = stored.split('\n');
-        let dictionary = Vec::from_iter(lines.next()?.split(' '));
-        let texts = Vec::from_iter(lines);
-        let mut occurrences = vec![Vec::new(); dictionary.len()];
-        for (text, codes) in texts.iter().enumerate() {
-            let mut next = GAP;
-            for code in codes.chars().rev() {
-                if code != GAP {
-                    occurrences.get_mut(position(code))?.push(Occurrence { text, next });
-                }
-                next = code;
-            }
-        }
-        Some(Self { dictionary, texts, occurrences })
-    }
-
-    pub(crate) fn text_count(&self) -> usize {
-        self.texts.len()
-    }
-
-    /// The tokens of a text, written together.
-    pub(crate) fn joined(&self, text: usize) -> Option<String> {
-        let codes = self.texts.get(text)?.chars().filter(|code| *code != GAP);
-        Some(codes.map(|code| self.dictionary[position(code)]).collect())
+    pub(crate) fn new(dictionary: &'a Dictionary<'a>, files: &'a Files<'a>) -> Self {
+        Self { dictionary, files }
     }
 
     fn contains(&self, term: &str) -> bool {
@@ -105,7 +160,7 @@ impl<'a> Corpus<'a> {
 
     /// The distinct tokens, as they are written.
     pub(crate) fn dictionary(&self) -> &[&'a str] {
-        &self.dictionary
+        &self.dictionary.tokens
     }
 
     /// The texts that contain a term, in order.
@@ -134,23 +189,18 @@ impl<'a> Corpus<'a> {
     fn for_each_candidate(&self, prefix: &str, visit: &mut dyn FnMut(&str, usize)) {
         // A regular stem is the start of its token or pair.
         let irregular = IRREGULAR_STEMS.iter().filter(|(_, stem)| stem.starts_with(prefix));
-        let mut pair = String::new();
         for start in irregular.map(|(word, _)| *word).chain([prefix]) {
-            for (token, occurrences) in self.dictionary.iter().zip(&self.occurrences) {
-                if !token.starts_with(start) && !start.starts_with(token) {
-                    continue;
-                }
-                let term = stem(token);
-                for &Occurrence { text, next } in occurrences {
-                    visit(term, text);
-                    if next != GAP {
-                        pair.clear();
-                        pair.push_str(token);
-                        pair.push_str(self.dictionary[position(next)]);
-                        visit(stem(&pair), text);
+            let number = word_file_number(start);
+            self.files.parse(word_file(self.dictionary.language, number), |file| {
+                let mut lines = file.split(SECTION_BREAK).nth(self.dictionary.section)?.split('\n');
+                for token in &self.dictionary.tokens_by_file[number] {
+                    let line = lines.next()?;
+                    if token.starts_with(start) || start.starts_with(token) {
+                        self.dictionary.visit_line(token, line, visit)?;
                     }
                 }
-            }
+                Some(())
+            });
         }
     }
 }
@@ -177,7 +227,15 @@ mod tests {
             "日，志",
         ];
         let stored = write(&texts.map(str::to_owned));
-        let corpus = Corpus::read(&stored).expect("the corpus should be valid");
+        let language = Language::English;
+        let dictionary = Dictionary::read(&stored.dictionary, language, 0).expect("it is valid");
+        let sections: &'static [String] = stored.sections.leak();
+        let read = |file| {
+            let number = (0..WORD_FILES).find(|number| word_file(language, *number) == file)?;
+            Some(sections[number].as_str())
+        };
+        let files = Files::new(&read);
+        let corpus = Corpus::new(&dictionary, &files);
         assert_eq!(corpus.texts_with("commitindex"), [0, 1]);
         assert_eq!(corpus.texts_with("commit"), [0, 3]);
         assert_eq!(corpus.texts_with("crash"), [4, 5]);
@@ -185,5 +243,6 @@ mod tests {
         assert!(!corpus.contains("cra"));
         assert_eq!(corpus.texts_with_completion("cra"), [4, 5]);
         assert_eq!(corpus.texts_with_completion("commiti"), [0, 1]);
+        assert_eq!(files.check(), Ok(()));
     }
 }

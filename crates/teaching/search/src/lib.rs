@@ -1,30 +1,23 @@
 //! # The site search
 //!
-//! [`prepare()`] reads all teaching material and writes one language's index as text. That takes
-//! seconds and needs every protocol, so the production build does it once and publishes the text
-//! as [`index_file`]. [`Index::read`] needs only that text, and [`Index::find`] answers queries.
+//! [`prepare()`] reads all teaching material and writes one language's index as text files. That
+//! takes seconds and needs every protocol, so the production build does it once and publishes the
+//! files. [`Index::read`] needs only the [`index_file`], and [`Index::search`] names the few others
+//! that a query needs.
 
 mod corpus;
+mod files;
 mod index;
 mod prepare;
 mod ranking;
+mod search;
 mod sources;
 #[cfg(test)]
 mod tests;
 mod tokens;
 mod unknown;
 
-use std::sync::LazyLock;
-
-use quorate_catalog::TextFile;
-use quorate_core::{Language, PerLanguage};
-
-pub use index::{Hit, Index, Page};
+pub use files::{SearchError, index_file};
+pub use index::{Index, Page};
 pub use prepare::prepare;
-
-/// The file for the text that [`prepare()`] returns.
-pub fn index_file(language: Language) -> TextFile {
-    static NAMES: LazyLock<PerLanguage<String>> =
-        LazyLock::new(|| Language::ALL.map(|language| format!("search/index.{}", language.tag())));
-    TextFile::generated(&NAMES[language])
-}
+pub use search::{Hit, Results};

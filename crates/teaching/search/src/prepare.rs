@@ -1,28 +1,71 @@
 //! Writes an index, in the form that the `index` module describes.
 
+use quorate_catalog::TextFile;
 use quorate_core::Language;
 use quorate_reference_html::VOCABULARY;
 
 use crate::corpus;
-use crate::index::{OWN_KEY, SECTION_BREAK};
+use crate::files::{EXCERPT_FILES, excerpt_file, index_file, word_file};
+use crate::index::SECTION_BREAK;
 use crate::ranking::TITLE_WEIGHT;
 use crate::sources::{Document, for_each_document, steps};
 use crate::tokens::{identifiers, name_key, normalize, specific_part, tokens};
 
-/// Returns the index for readers of a language. All protocols, texts and translations must be
-/// available.
-pub fn prepare(language: Language) -> String {
+/// Returns the files of the index for readers of a language, with their texts. All protocols, texts
+/// and translations must be available.
+pub fn prepare(language: Language) -> Vec<(TextFile, String)> {
     let mut writer = Writer::default();
     for_each_document(language, |document, others| writer.add(document, others, language));
-    let Writer { pages, fields, texts, mut subjects } = writer;
-    subjects.sort();
-    subjects.dedup();
-    [pages, fields, corpus::write(&texts), corpus::write(&subjects)].join(SECTION_BREAK)
+    writer.subjects.sort();
+    writer.subjects.dedup();
+    let texts = corpus::write(&writer.texts);
+    let subjects = corpus::write(&writer.subjects);
+    let (pages, excerpts) = divide_excerpts(&writer.pages);
+
+    let index = [pages, writer.fields, texts.dictionary, subjects.dictionary];
+    let mut files = vec![(index_file(language), index.join(SECTION_BREAK))];
+    for (number, (texts, subjects)) in texts.sections.into_iter().zip(subjects.sections).enumerate()
+    {
+        files.push((word_file(language, number), [texts, subjects].join(SECTION_BREAK)));
+    }
+    for (number, text) in excerpts.into_iter().enumerate() {
+        files.push((excerpt_file(language, number), text));
+    }
+    files
+}
+
+/// Returns the index file's section of pages, and excerpt files of about equal size. Consecutive
+/// pages share a file, because they tend to match the same queries.
+fn divide_excerpts(pages: &[PageLines]) -> (String, Vec<String>) {
+    let total: usize = pages.iter().map(|page| page.excerpts.len()).sum();
+    let mut section = String::new();
+    let mut files = vec![String::new(); EXCERPT_FILES];
+    let mut written = 0;
+    for page in pages {
+        let number = written * EXCERPT_FILES / total;
+        section += &format!("{number}\t{}", page.values);
+        files[number] += &page.excerpts;
+        written += page.excerpts.len();
+    }
+    (section, files)
+}
+
+/// Joins values with tabs, and ends the line.
+fn line<'a>(values: impl IntoIterator<Item = &'a str>) -> String {
+    // A browser shows the separators as spaces anyway.
+    let values = values.into_iter().map(|value| value.replace(char::is_control, " "));
+    Vec::from_iter(values).join("\t") + "\n"
+}
+
+/// A page's lines in the index file and in its excerpt file.
+struct PageLines {
+    values: String,
+    excerpts: String,
 }
 
 #[derive(Default)]
 struct Writer {
-    pages: String,
+    pages: Vec<PageLines>,
     fields: String,
     texts: Vec<String>,
     subjects: Vec<String>,
@@ -68,7 +111,7 @@ impl Writer {
 
     fn add_page(&mut self, document: &Document, heading_count: usize, language: Language) {
         let Document { link, title, context, protocols, importance, lesson, .. } = document;
-        let mut values = vec![
+        let values = [
             link.clone(),
             title.clone(),
             context.clone(),
@@ -77,16 +120,14 @@ impl Writer {
             heading_count.to_string(),
             lesson.map(|lesson| lesson.name()).unwrap_or_default(),
         ];
-        match lesson {
+        let excerpts = match lesson {
             Some(lesson) => {
-                values.extend(steps(*lesson).iter().map(|it| it.heading.as_str(language).into()));
+                let headings = steps(*lesson).iter().map(|step| step.heading.as_str(language));
+                line([lesson.summary().as_str(language)].into_iter().chain(headings))
             }
-            None => values.extend_from_slice(&document.paragraphs),
-        }
-        // A browser shows the separators as spaces anyway.
-        let values = values.iter().map(|value| value.replace(char::is_control, " "));
-        self.pages.push_str(&Vec::from_iter(values).join("\t"));
-        self.pages.push('\n');
+            None => line(document.paragraphs.iter().map(String::as_str)),
+        };
+        self.pages.push(PageLines { values: line(values.iter().map(String::as_str)), excerpts });
     }
 
     fn add_subjects(&mut self, document: &Document) {
@@ -100,13 +141,7 @@ impl Writer {
         let name = normalize(name);
         let specific = specific_part(&name);
         let tokens = tokens(&specific);
-        let key = if !has_key {
-            String::new()
-        } else if specific == name {
-            OWN_KEY.to_owned()
-        } else {
-            name_key(&tokens)
-        };
+        let key = if has_key { name_key(&tokens) } else { String::new() };
         self.add_field(&format!("{weight} {} {key}", tokens.len()), name);
     }
 

@@ -13,7 +13,8 @@ use std::ops::Range;
 
 use quorate_reference_html::VOCABULARY;
 
-use crate::index::{Field, Hit, Index, Page};
+use crate::index::{Field, Page};
+use crate::search::Search;
 use crate::tokens::{
     is_question, name_key, normalize, protocol_names, specific_part, stem, tokens,
 };
@@ -63,10 +64,22 @@ struct Strengths {
     exact_bonus: f32,
 }
 
-struct Query {
+/// A document that matches.
+#[derive(Clone, Copy)]
+pub(crate) struct Found {
+    /// Its position among the pages.
+    pub(crate) page: usize,
+    /// The index of its best paragraph.
+    pub(crate) paragraph: usize,
+}
+
+/// A query, with everything that the word files say about it.
+pub(crate) struct Query {
     /// The set of tokens and the protocol IDs of each protocol name.
     names: Vec<(u32, Vec<&'static str>)>,
-    asks_for_comparison: bool,
+    is_question: bool,
+    /// The fields that contain [`VERSUS`], if the query asks for a comparison.
+    versus: Vec<usize>,
     /// The keys of the query with and without its protocol names.
     keys: [String; 2],
     /// The weight of each token. The sum is 1.
@@ -75,36 +88,36 @@ struct Query {
     matches: Vec<Match>,
 }
 
-impl Index<'_> {
+impl Search<'_> {
     /// Returns the best results for a query.
-    pub fn find(&self, text: &str) -> Vec<Hit<'_>> {
-        let query = self.query(text);
-        let versus = self.texts.texts_with(VERSUS);
-        let scored = self.pages.iter().filter_map(|page| {
+    pub(crate) fn rank(&self, query: &Query) -> Vec<Found> {
+        let scored = self.pages.iter().enumerate().filter_map(|(position, page)| {
             let mut factor = page.importance * query.relevance(page)?;
-            let is_comparison =
-                page.protocols.len() > 1 && versus.iter().any(|it| page.headings.contains(it));
-            if is_comparison && query.asks_for_comparison {
+            let has_versus = query.versus.iter().any(|field| page.headings.contains(field));
+            if page.protocols.len() > 1 && has_versus {
                 factor *= COMPARISON_FACTOR;
             }
-            let (score, paragraph) = self.score(&query, page.fields.clone())?;
-            let is_answer = self.is_answer(&query, page.fields.clone());
-            Some((score * factor, Hit { page, paragraph }, is_answer))
+            let (score, paragraph) = self.score(query, page.fields.clone())?;
+            let is_answer = self.is_answer(query, page.fields.clone());
+            Some((score * factor, Found { page: position, paragraph }, is_answer))
         });
         let mut scored: Vec<_> = scored.collect();
         scored.sort_by(|a, b| b.0.total_cmp(&a.0));
-        let answer_count = if is_question(text) { ANSWERS_MAX } else { 0 };
+        let answer_count = if query.is_question { ANSWERS_MAX } else { 0 };
         let answers = scored.iter().filter(|(.., is_answer)| *is_answer).take(answer_count);
-        let mut hits: Vec<Hit<'_>> = Vec::new();
-        for &(_, hit, _) in answers.chain(&scored) {
-            if hits.len() < RESULTS_MAX && hits.iter().all(|it| it.page.link != hit.page.link) {
-                hits.push(hit);
+        let link = |found: &Found| self.pages[found.page].link;
+        let mut best: Vec<Found> = Vec::new();
+        for (_, found, _) in answers.chain(&scored) {
+            if best.len() < RESULTS_MAX && best.iter().all(|other| link(other) != link(found)) {
+                best.push(*found);
             }
         }
-        hits
+        best
     }
 
-    fn query(&self, text: &str) -> Query {
+    /// Looks up the terms of a query.
+    pub(crate) fn query(&self, text: &str) -> Query {
+        let is_question = is_question(text);
         let text = specific_part(&normalize(text));
         let mut tokens = self.known_tokens(&tokens(&text));
         tokens.truncate(TOKENS_MAX);
@@ -118,6 +131,7 @@ impl Index<'_> {
         let keys = [name_key(&tokens), name_key(rest.map(|(_, token)| token))];
         let asks_for_comparison = tokens.iter().any(|it| it.text == VERSUS)
             || names.iter().any(|(_, ids)| ids.iter().all(|id| !names[0].1.contains(id)));
+        let versus = if asks_for_comparison { self.texts.texts_with(VERSUS) } else { Vec::new() };
         let mut matches = vec![Match::default(); self.fields.len()];
         let mut weights = Vec::new();
         for (index, token) in tokens.iter().enumerate() {
@@ -152,7 +166,7 @@ impl Index<'_> {
         }
         let total: f32 = weights.iter().sum();
         let weights = weights.iter().map(|weight| weight / total).collect();
-        Query { names, asks_for_comparison, keys, weights, matches }
+        Query { names, is_question, versus, keys, weights, matches }
     }
 
     /// True if one of a document's wordings matches most of the query, apart from protocol names.
@@ -173,7 +187,7 @@ impl Index<'_> {
             match field {
                 Field::Name { weight, key, token_count } => {
                     local.raise(*found, found.strength_in_name(*weight, *token_count));
-                    if !key.is_empty() && query.keys.contains(key) {
+                    if !key.is_empty() && query.keys.iter().any(|own| own == key) {
                         local.exact_bonus = local.exact_bonus.max(*weight);
                     }
                 }

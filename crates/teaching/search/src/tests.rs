@@ -2,22 +2,34 @@
 
 use std::sync::LazyLock;
 
+use quorate_catalog::TextFile;
 use quorate_core::Language::{self, Chinese, English};
 use quorate_core::PerLanguage;
 use quorate_reference_html::{CONCEPTS, FAQ};
 
+use crate::files::{excerpt_file, word_file, word_file_number};
 use crate::sources::{concept_link, faq_link};
-use crate::{Hit, Index, Page, prepare};
+use crate::{Hit, Index, Page, Results, SearchError, index_file, prepare};
 
 fn index(language: Language) -> &'static Index<'static> {
     static INDEXES: LazyLock<PerLanguage<Index<'static>>> = LazyLock::new(|| {
-        Language::ALL.map(|it| Index::read(prepare(it).leak()).expect("the index should be valid"))
+        Language::ALL.map(|language| {
+            for (file, text) in prepare(language) {
+                file.set(text);
+            }
+            let text = index_file(language).get().expect("the index file should be prepared");
+            Index::read(text, language).expect("the index should be valid")
+        })
     });
     &INDEXES[language]
 }
 
+fn search(query: &str, language: Language) -> Results<'static> {
+    index(language).search(query, &TextFile::get).expect(query)
+}
+
 fn find(query: &str, language: Language) -> Vec<Hit<'static>> {
-    index(language).find(query)
+    search(query, language).hits
 }
 
 fn links(query: &str, language: Language, count: usize) -> Vec<String> {
@@ -81,7 +93,7 @@ fn excerpts_answer_common_questions() {
         ("脑裂", English, "Split brain is"),
     ] {
         let results = find(query, language).into_iter().filter(|hit| hit.page.lesson.is_none());
-        let quotes: Vec<_> = results.take(4).map(|hit| hit.excerpt(language)).collect();
+        let quotes: Vec<_> = results.take(4).map(|hit| hit.excerpt).collect();
         if !quotes.iter().any(|excerpt| excerpt.contains(answer)) {
             unanswered.push(format!("{query}: {quotes:?}"));
         }
@@ -166,7 +178,7 @@ fn unknown_words_are_named_and_the_other_words_find_their_results() {
         ("Spring", &["Spring"], ""),
     ] {
         for language in Language::ALL {
-            assert_eq!(index(language).unknown_words(query), unknown);
+            assert_eq!(search(query, language).unknown_words, unknown);
             assert_eq!(links(query, language, 20), links(rest, language, 20), "{query}");
             assert_eq!(find(query, language).is_empty(), rest.is_empty(), "{query}");
         }
@@ -185,7 +197,7 @@ fn other_forms_and_spellings_of_a_word_are_known() {
         "please explain leases",
         "熊猫 987654",
     ] {
-        assert_eq!(index(English).unknown_words(query), [""; 0], "{query}");
+        assert_eq!(search(query, English).unknown_words, [""; 0], "{query}");
     }
 }
 
@@ -193,17 +205,72 @@ fn other_forms_and_spellings_of_a_word_are_known() {
 fn long_and_unusual_queries_are_accepted() {
     for text in ["日志", "log ", "İs-", "éed ", "ß的_", "ss\u{301}ing+"] {
         assert!(find(&text.repeat(100), English).len() <= 20);
-        assert!(index(English).unknown_words(&text.repeat(100)).len() <= 2);
+        assert!(search(&text.repeat(100), English).unknown_words.len() <= 2);
     }
 }
 
 #[test]
+fn a_query_finds_the_same_with_only_the_files_that_it_asks_for() {
+    let shown = |results: Results<'static>| {
+        let hits = results.hits.iter().map(|hit| (hit.link(), hit.excerpt, hit.step));
+        (Vec::from_iter(hits), results.unknown_words)
+    };
+    let queries = cases(include_str!("study_topics.txt")).map(|(query, _)| query).step_by(5);
+    // The stems of the last two begin with another letter than their words.
+    for query in queries.chain(["Hazelcast heartbeat", "log vs state", "leader died", "kil led"]) {
+        for language in Language::ALL {
+            let mut loaded = Vec::new();
+            let mut round_trips = 0;
+            let results = loop {
+                let read = |file: TextFile| file.get().filter(|_| loaded.contains(&file));
+                match index(language).search(query, &read) {
+                    Ok(results) => break results,
+                    Err(SearchError::Missing(files)) => loaded.extend(files),
+                    Err(SearchError::Corrupt) => panic!("{query}: the index is corrupt"),
+                }
+                round_trips += 1;
+                assert!(round_trips <= 2, "{query}: {loaded:?}");
+            };
+            assert_eq!(shown(results), shown(search(query, language)), "{query}");
+        }
+    }
+}
+
+#[test]
+fn a_word_first_needs_only_the_file_of_its_letter() {
+    let missing = vec![word_file(English, word_file_number("m"))];
+    assert_eq!(
+        index(English).search("merkle", &|_| None).err(),
+        Some(SearchError::Missing(missing))
+    );
+}
+
+#[test]
 fn a_malformed_index_is_rejected() {
-    let valid = "#/\tLog\t\t\t1\t1\t\n\u{c}2 1 =\tP 1\t\n\u{c}log\n#\n#\u{c}log\n#";
-    assert_eq!(Index::read(valid).map(|index| index.find("log").len()), Some(1));
-    for (part, damaged) in
-        [("\n#\n#", "\n#\n$"), ("\n#\n#", "\n#\n#\n#"), ("P 1", "P"), ("\u{c}", "")]
-    {
-        assert!(Index::read(&valid.replace(part, damaged)).is_none(), "{damaged:?}");
+    // The index file, the word file and the excerpt file of one page.
+    let valid = "0\t#/\tLog\t\t\t1\t1\t\n\u{c}2 1 log\tP 1\t\n\u{c}2 log\u{c}1 log|\
+        #$\t  \n\u{c}#\t \n|A log\n";
+    let count_hits = |files: String| {
+        let [index, words, excerpts] = *Vec::from_iter(files.leak().split('|')) else {
+            panic!("there should be three files");
+        };
+        let index = Index::read(index, English).ok_or(SearchError::Corrupt)?;
+        let read = |file| Some(if file == excerpt_file(English, 0) { excerpts } else { words });
+        index.search("log", &read).map(|results| results.hits.len())
+    };
+    assert_eq!(count_hits(valid.to_owned()), Ok(1));
+    for (part, damaged) in [
+        ("0\t#/", "999\t#/"),
+        ("P 1", "P"),
+        ("\u{c}", ""),
+        ("2 log", "3 log"),
+        ("#$\t", "#%\t"),
+        ("\t  \n", "\t $\n"),
+        ("\t  \n", "\t \n"),
+        ("\u{c}#\t \n", ""),
+        ("A log\n", ""),
+    ] {
+        let hits = count_hits(valid.replace(part, damaged));
+        assert_eq!(hits, Err(SearchError::Corrupt), "{part:?} as {damaged:?}");
     }
 }

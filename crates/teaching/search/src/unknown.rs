@@ -3,12 +3,12 @@
 //! Results for "Hazelcast heartbeat" would seem to describe Hazelcast, so the page names such
 //! words. Chinese is not checked, because the index does not know where its words end.
 
-use crate::index::Index;
+use crate::search::Search;
 use crate::tokens::{Token, normalize, specific_part, tokens};
 
-impl Index<'_> {
-    /// Returns the unknown words, which [`Index::find`] ignores, as the query spells them.
-    pub fn unknown_words(&self, query: &str) -> Vec<String> {
+impl Search<'_> {
+    /// Returns the unknown words, which the ranking ignores, as the query spells them.
+    pub(crate) fn unknown_words(&self, query: &str) -> Vec<String> {
         let text = specific_part(&normalize(query));
         let searched = tokens(&text);
         let typed = tokens(query);

@@ -4,7 +4,8 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use quorate_i18n::PerLanguage;
 
 use crate::files::{Content, Result, Source, per_language};
-use crate::markdown::{Section, aligned_sections, find_directive, localized, plain_text, render};
+use crate::localized::LocalizedTexts;
+use crate::markdown::{Section, aligned_sections, find_directive, plain_text, render};
 use crate::rust;
 
 /// A concept or a question in one language.
@@ -76,6 +77,7 @@ fn run(item: &[Event<'_>]) -> Option<(String, String)> {
 /// separate because the web app needs the titles and terms in earlier chunks.
 pub(crate) fn concepts(content: &Content) -> Result<[String; 3]> {
     let sources = content.read_translations("concepts", "md")?;
+    let mut texts = LocalizedTexts::default();
     let mut concepts = Vec::new();
     let mut titles = Vec::new();
     let mut terms = Vec::new();
@@ -85,15 +87,17 @@ pub(crate) fn concepts(content: &Content) -> Result<[String; 3]> {
         let words = versions.each_ref().map(|it| it.directive("terms").unwrap_or_default());
         terms.push(format!("({id:?}, {words:?})"));
         titles.push(format!("({id:?}, {})", rust::phrase(entries.each_ref().map(|it| it.title))));
-        concepts.push(concept(&entries));
+        concepts.push(concept(&entries, &mut texts));
     }
-    Ok([concepts, titles, terms].map(rust::slice))
+    let [concepts, titles, terms] = [concepts, titles, terms].map(rust::slice);
+    Ok([texts.enclose("concepts", &concepts), titles, terms])
 }
 
 /// Generates a `&[FaqEntry]`.
 pub(crate) fn faq(content: &Content) -> Result<String> {
     let sources = content.read_translations("faq", "md")?;
-    rust::try_slice(aligned_sections(&sources)?.iter().map(|versions| {
+    let mut texts = LocalizedTexts::default();
+    let entries = rust::try_slice(aligned_sections(&sources)?.iter().map(|versions| {
         let corrected = versions[0].directive("misconception");
         let protocols = corrected.or(versions[0].directive("question"));
         let Some(protocols) = protocols.filter(|it| !it.is_empty()) else {
@@ -104,25 +108,26 @@ pub(crate) fn faq(content: &Content) -> Result<String> {
             "FaqEntry {{ protocols: &{:?}, is_misconception: {}, text: {} }}",
             Vec::from_iter(protocols.split_whitespace()),
             corrected.is_some(),
-            concept(&Entry::read_translations(&sources, versions)?),
+            concept(&Entry::read_translations(&sources, versions)?, &mut texts),
         ))
-    }))
+    }))?;
+    Ok(texts.enclose("faq", &entries))
 }
 
-fn concept(versions: &PerLanguage<Entry<'_>>) -> String {
+fn concept(versions: &PerLanguage<Entry<'_>>, texts: &mut LocalizedTexts) -> String {
     let runs = versions[0].runs.iter().enumerate().map(|(index, (link, _))| {
-        format!("({link:?}, {})", localized(versions, |it| it.runs[index].1.clone()))
+        format!("({link:?}, {})", texts.add(versions, |it| it.runs[index].1.clone()))
     });
+    let runs = rust::slice(runs);
     format!(
-        "Concept {{ id: {:?}, title: {}, definition: {}, explanation: {}, runs: {}, source: {}, \
-         keywords: {}, wordings: {} }}",
+        "Concept {{ id: {:?}, title: {}, definition: {}, explanation: {}, runs: {runs}, \
+         source: {}, keywords: {}, wordings: {} }}",
         versions[0].id,
-        localized(versions, |it| it.title.to_owned()),
-        localized(versions, |it| render(it.definition)),
-        localized(versions, |it| render(it.explanation)),
-        rust::slice(runs),
-        localized(versions, |it| render(it.citation)),
-        localized(versions, |it| it.keywords.clone()),
-        localized(versions, |it| it.wordings.clone()),
+        texts.add(versions, |it| it.title.to_owned()),
+        texts.add(versions, |it| render(it.definition)),
+        texts.add(versions, |it| render(it.explanation)),
+        texts.add(versions, |it| render(it.citation)),
+        texts.add(versions, |it| it.keywords.clone()),
+        texts.add(versions, |it| it.wordings.clone()),
     )
 }

@@ -1,8 +1,9 @@
 //! # The content loader
 //!
 //! Build scripts call this crate to validate the teaching material in `content` and compile it to
-//! Rust expressions. Lessons, topics' code and manual pages become text files, which the site
-//! fetches on demand and other builds embed. `content/README.md` describes the source formats.
+//! Rust expressions. Lessons, topics' code, reference pages and manual pages become text files,
+//! which the site fetches on demand and other builds embed. `content/README.md` describes the
+//! source formats.
 //!
 //! Each public function serves one kind of crate, and writes files to that crate's `OUT_DIR`. The
 //! module that includes a generated file must have the types of its expression in scope. Cargo
@@ -24,6 +25,7 @@ mod highlight;
 mod incident;
 mod lab;
 mod lesson;
+mod localized;
 mod manual;
 mod markdown;
 mod question;

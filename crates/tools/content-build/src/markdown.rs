@@ -67,11 +67,6 @@ pub(crate) fn compare_outlines<T: PartialEq>(
     Ok(())
 }
 
-/// Generates a `LocalizedText`.
-pub(crate) fn localized<T>(versions: &PerLanguage<T>, text: impl Fn(&T) -> String) -> String {
-    format!("LocalizedText({:?})", versions.each_ref().map(text))
-}
-
 pub(crate) fn sections(source: &Source) -> Result<Vec<Section<'_>>> {
     let options = Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES;
     let parser = Parser::new_ext(&source.text, options);

@@ -5,7 +5,8 @@ use std::path::Path;
 use quorate_i18n::{Language, PerLanguage};
 
 use crate::files::{Content, Result, Source};
-use crate::markdown::{Section, aligned_sections, find_directive, localized, render};
+use crate::localized::LocalizedTexts;
+use crate::markdown::{Section, aligned_sections, find_directive, render};
 use crate::rust;
 use crate::scripted_topic::Topic;
 
@@ -63,11 +64,14 @@ fn page(
         let default = topic.map_or(protocol, |it| it.title().translations()[language]);
         first[language].directive("title").unwrap_or(default)
     });
-    Ok(format!(
+    let mut texts = LocalizedTexts::default();
+    let reference = format!(
         "Reference {{ protocol: {protocol:?}, normal_case: {diagram:?}, figure: {figure:?}, \
-         title: LocalizedText({titles:?}), sections: {} }}",
-        rust::slice(sections.iter().map(section)),
-    ))
+         title: {}, sections: {} }}",
+        texts.add(&titles, |title| (*title).to_owned()),
+        rust::slice(sections.iter().map(|versions| section(versions, &mut texts))),
+    );
+    Ok(texts.enclose(protocol, &reference))
 }
 
 fn parse_figure(directive: &str) -> Option<(&str, usize)> {
@@ -82,18 +86,19 @@ fn parse_diagram(directive: &str) -> Option<(&str, (u64, u64))> {
     }
 }
 
-fn section(versions: &PerLanguage<Section<'_>>) -> String {
+fn section(versions: &PerLanguage<Section<'_>>, texts: &mut LocalizedTexts) -> String {
     let title = versions[0].title.to_lowercase();
     let words = title.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
     let id = words.collect::<Vec<_>>().join("-");
     let diagram = |it: &Section<'_>| find_directive(&it.body, "diagram").map(|(index, _)| index);
     let end = |it: &Section<'_>| diagram(it).unwrap_or(it.body.len());
-    let after = localized(versions, |it| render(&it.body[end(it)..]));
+    let after =
+        diagram(&versions[0]).map(|_| texts.add(versions, |it| render(&it.body[end(it)..])));
     format!(
         "Section {{ id: {id:?}, is_nested: {}, title: {}, html: {}, after_diagram: {} }}",
         versions[0].level > 2,
-        localized(versions, |it| it.title.clone()),
-        localized(versions, |it| render(&it.body[..end(it)])),
-        rust::option(diagram(&versions[0]).map(|_| after)),
+        texts.add(versions, |it| it.title.clone()),
+        texts.add(versions, |it| render(&it.body[..end(it)])),
+        rust::option(after),
     )
 }

@@ -9,12 +9,10 @@ use eyre::{OptionExt, Result, ensure};
 use quorate_i18n::po::Translations;
 use serde_json::json;
 
-use crate::parts::{
-    CATALOG, CONTROLS, DIAGRAMS, EXPERIMENTS, LISTS, MULTILINGUAL, SIMULATOR, TOOLS, is_protocol,
-    precedes,
-};
+use crate::parts::{CATALOG, MULTILINGUAL, UiChunk, is_protocol, precedes};
 use crate::site::{INDEX, LICENSES, Site, hash, integrity, replace};
 use crate::split::{LOADER_MODULE, Program};
+use crate::texts::Stems;
 use crate::{catalogs, licenses, minify, stills, texts};
 
 const LOADER: &str = include_str!("../../../../web/static/parts.js");
@@ -33,29 +31,38 @@ const SERVICE_WORKER: &str = "service-worker.js";
 const DEFAULT_PROTOCOL: &str = quorate_catalog::DEFAULT_LESSON.0;
 /// The last style sheet in `index.html` that the home page or the simulator preview needs.
 const LAST_INITIAL_SHEET: &str = "lesson.css";
-/// The last style sheet that loads with the [`SIMULATOR`] chunk.
-const LAST_SIMULATOR_SHEET: &str = "comparison.css";
-/// The same for the [`DIAGRAMS`] chunk.
+/// The last style sheet in each of the first three of [`DEFERRED_SHEETS`].
+const LAST_CONTROLS_SHEET: &str = "comparison.css";
 const LAST_DIAGRAMS_SHEET: &str = "print.css";
-/// The same for the [`CONTROLS`] chunk. Later style sheets load with the [`TOOLS`] chunk.
-const LAST_CONTROLS_SHEET: &str = "commands.css";
+const LAST_FORMS_SHEET: &str = "commands.css";
+/// The merged style sheets that load later, each with the chunks that need it. Their dependents
+/// have it too. The single-file build inlines them alphabetically, so that is the cascade order.
+pub(crate) const DEFERRED_SHEETS: [(&str, &[UiChunk]); 4] = {
+    use UiChunk::{Algorithm, Controls, Diagrams, Experiments, Lists, Search, Setup, Simulator};
+    [
+        ("styles_controls", &[Simulator]),
+        ("styles_diagrams", &[Diagrams, Lists, Search]),
+        ("styles_forms", &[Controls, Setup, Algorithm, Lists, Experiments]),
+        ("styles_rest", &[Setup, Algorithm, Lists, Experiments]),
+    ]
+};
 
 /// Maps a chunk name to the file names of the chunk's style sheets.
-type DeferredStyles = BTreeMap<&'static str, Vec<String>>;
+type DeferredStyles = BTreeMap<String, Vec<String>>;
 
 /// Assembles the site. `site` is the output of `trunk build --filehash false`, together with the
-/// text files, whose names start with `texts`.
+/// text files, whose names start with `stems`.
 pub(crate) fn assemble(
     mut site: Site,
     program: Program,
     languages: &[(&str, Translations)],
     notices: String,
-    texts: &str,
+    stems: &Stems,
 ) -> Result<Site> {
     let index = site.take_text(INDEX)?;
     hash_font(&mut site)?;
     let (index, deferred_styles) = merge_style_sheets(&mut site, &index)?;
-    let mut index = replace_wasm(&mut site, &index, program, languages, &deferred_styles, texts)?;
+    let mut index = replace_wasm(&mut site, &index, program, languages, &deferred_styles, stems)?;
     let boot = stills::enable(&site.take_text(BOOT)?)?;
     // One script saves a request.
     let boot = site.take_text(TRANSLATION)? + boot.as_str();
@@ -104,8 +111,13 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredS
         let position = links.iter().position(|link| link.contains(&format!("/{sheet}")));
         position.map(|it| it + 1).ok_or_eyre(format!("{INDEX} does not link to {sheet}"))
     };
-    let (initial_end, simulator_end) = (end_of(LAST_INITIAL_SHEET)?, end_of(LAST_SIMULATOR_SHEET)?);
-    let (diagrams_end, controls_end) = (end_of(LAST_DIAGRAMS_SHEET)?, end_of(LAST_CONTROLS_SHEET)?);
+    let bounds = [
+        end_of(LAST_INITIAL_SHEET)?,
+        end_of(LAST_CONTROLS_SHEET)?,
+        end_of(LAST_DIAGRAMS_SHEET)?,
+        end_of(LAST_FORMS_SHEET)?,
+        links.len(),
+    ];
     let mut merge = |stem: &str, links: &[&str]| -> Result<String> {
         let mut rules = String::new();
         for link in links {
@@ -115,22 +127,14 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredS
         }
         Ok(site.add_hashed(stem, ".css", minify::style_sheet(&rules).into_bytes()))
     };
-    // The single-file build inlines style sheets alphabetically, so these names must sort in
-    // cascade order.
-    let initial = merge("styles", &links[..initial_end])?;
-    let controls = merge("styles_controls", &links[initial_end..simulator_end])?;
-    let diagrams = merge("styles_diagrams", &links[simulator_end..diagrams_end])?;
-    let forms = merge("styles_forms", &links[diagrams_end..controls_end])?;
-    let rest = merge("styles_rest", &links[controls_end..])?;
-    let deferred = DeferredStyles::from([
-        // These pages have rules in the sheets, but need none of the code that loads with them.
-        (LISTS, vec![diagrams.clone(), forms.clone(), rest.clone()]),
-        (EXPERIMENTS, vec![forms.clone(), rest.clone()]),
-        (SIMULATOR, vec![controls]),
-        (DIAGRAMS, vec![diagrams]),
-        (CONTROLS, vec![forms]),
-        (TOOLS, vec![rest]),
-    ]);
+    let initial = merge("styles", &links[..bounds[0]])?;
+    let mut deferred = DeferredStyles::new();
+    for (index, (stem, chunks)) in DEFERRED_SHEETS.into_iter().enumerate() {
+        let file = merge(stem, &links[bounds[index]..bounds[index + 1]])?;
+        for chunk in chunks {
+            deferred.entry(chunk.name()).or_default().push(file.clone());
+        }
+    }
     let link = format!(r#"<link rel="stylesheet" href="./{initial}">"#);
     let index = replace(index, links[0], &link)?;
     let index = links[1..].iter().try_fold(index, |index, link| replace(&index, link, ""))?;
@@ -144,7 +148,7 @@ fn replace_wasm(
     program: Program,
     languages: &[(&str, Translations)],
     styles: &DeferredStyles,
-    texts: &str,
+    stems: &Stems,
 ) -> Result<String> {
     site.take("web.js")?;
     site.take("web_bg.wasm")?;
@@ -177,7 +181,8 @@ fn replace_wasm(
         "styles": styles,
         "catalogs": catalog_files,
         "multilingual": BTreeMap::from(multilingual),
-        "texts": texts,
+        "texts": stems.texts,
+        "search": stems.search,
     });
     let script = link_loader(&program.bindings, &manifest.to_string())?;
     let script = site.add_hashed("web", ".js", minify::script(&script).into_bytes());
@@ -250,7 +255,8 @@ mod tests {
         let entry = format!("msgid \"main\"\nmsgstr {:?}", input("po", "translation"));
         let translations = Translations::from_po(&format!("msgid \"\"\nmsgstr \"x\"\n{entry}"));
         let languages = [("x", translations.map_err(eyre::Report::msg)?)];
-        assemble(site, program, &languages, input(LICENSES, "notices"), &input("texts", "text-0"))
+        let stems = Stems { texts: input("texts", "text-0"), search: input("search", "text-1") };
+        assemble(site, program, &languages, input(LICENSES, "notices"), &stems)
     }
 
     #[test]
@@ -285,6 +291,7 @@ mod tests {
         let before = site_with("", "")?;
         for input in [
             "texts",
+            "search",
             "print.css",
             ACE,
             "icon.svg",

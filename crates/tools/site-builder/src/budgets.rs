@@ -14,6 +14,8 @@ pub(crate) const COMPARISON: usize = 1_380;
 pub(crate) const LIST: usize = 1_200;
 /// An experiment with its recorded results.
 pub(crate) const EXPERIMENT: usize = 1_375;
+/// A run of a Rust protocol with either its setup or its pseudocode.
+pub(crate) const FIRST_PANEL: usize = 1_400;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
 pub(crate) const PANELS: usize = 2_100;
 /// The page from which assignments are opened.
@@ -22,7 +24,13 @@ pub(crate) const ASSIGNMENT: usize = 2_850;
 pub(crate) const EDITOR: usize = 2_950;
 /// The list of bugs and the gradebook, which need every Rust protocol.
 pub(crate) const ALL_PROTOCOLS: usize = 3_940;
-/// The reference pages and the manual.
-pub(crate) const REFERENCE: usize = 3_900;
-/// The search, with its index.
-pub(crate) const SEARCH: usize = 1_850;
+/// The reference page of a Rust protocol, the concepts or the common questions.
+pub(crate) const REFERENCE: usize = 1_800;
+/// The reference page of a Rhai script.
+pub(crate) const RHAI_REFERENCE: usize = 2_250;
+/// The comparison table, with the protocols that it measures.
+pub(crate) const TABLE: usize = 2_100;
+/// A page of the manual, which needs every Rust protocol to link its scenarios.
+pub(crate) const MANUAL: usize = 2_700;
+/// The search, with the part of its index that every query needs.
+pub(crate) const SEARCH: usize = 1_100;

@@ -51,8 +51,8 @@ fn main() -> Result<()> {
             }
             let mut site = Site::read(Path::new(trunk_output))?;
             issue_form::add(&mut site, &std::env::var("NEW_ISSUE_URL").unwrap_or_default())?;
-            let texts = texts::add(&mut site);
-            let site = assemble::assemble(site, program, &languages, notices, &texts)?;
+            let stems = texts::add(&mut site);
+            let site = assemble::assemble(site, program, &languages, notices, &stems)?;
             site.write(Path::new(out))?;
             // The service worker and the single file both leave out subdirectories.
             let images = Site::read(&Path::new(trunk_output).join(IMAGE_DIRECTORY))?;

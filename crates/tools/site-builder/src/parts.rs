@@ -18,14 +18,8 @@ mod ui_chunk;
 
 pub(crate) use ui_chunk::UiChunk;
 
-/// The features that load on demand, after [`TOOLS`].
+/// The features that load on demand, after [`UiChunk::Tools`].
 const FEATURE_CHUNKS: [&str; 1] = ["workbook"];
-pub(crate) const SIMULATOR: &str = "simulator";
-pub(crate) const DIAGRAMS: &str = "diagrams";
-pub(crate) const CONTROLS: &str = "controls";
-pub(crate) const TOOLS: &str = "tools";
-pub(crate) const LISTS: &str = "lists";
-pub(crate) const EXPERIMENTS: &str = "experiments";
 /// The first UI chunk that depends on all Rust protocols.
 pub(crate) const CATALOG: &str = "catalog";
 /// The chunk with the protocol editor, which loads after [`INTERPRETER`].

@@ -7,7 +7,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use eyre::{OptionExt, Result};
 
 use crate::site::{INDEX, LICENSES, Site, replace};
-use crate::texts::{RESULTS, SEARCH, is_bundle};
+use crate::texts::{RESULTS, is_bundle};
 
 const LOADER: &str = include_str!("../../../../web/static/portable.js");
 const TRANSLATION: &str = include_str!("../../../../web/static/translation.js");
@@ -29,8 +29,7 @@ pub(crate) fn document(site: &Site) -> Result<String> {
     for (name, bytes) in site.files() {
         if name.ends_with(".css") {
             writeln!(html, "<style>{}</style>", inline_fonts(site, site.text(name)?))?;
-        } else if ["web-", "ace-", RESULTS, SEARCH].iter().any(|it| name.starts_with(it))
-            || is_bundle(name)
+        } else if ["web-", "ace-", RESULTS].iter().any(|it| name.starts_with(it)) || is_bundle(name)
         {
             let content = BASE64_STANDARD.encode(bytes);
             writeln!(html, r#"<script type="text/plain" data-file="{name}">{content}</script>"#)?;

@@ -14,9 +14,12 @@ use quorate_catalog::{
     CatalogExample, EXAMPLES, Entry, PROTOCOLS, SITE_SECTIONS, TextFile, entries, exercises,
     templates,
 };
+use quorate_experiment::tradeoffs::MEASURED_PROTOCOLS;
 use quorate_i18n::Language;
 use quorate_reference_html::manual::ManualPage;
+use quorate_reference_html::{REFERENCES, Recording, concepts_file, faq_file};
 
+use crate::assemble::DEFERRED_SHEETS;
 use crate::catalogs::MAIN;
 use crate::parts::{INTERPRETER, MULTILINGUAL, UiChunk, precedes};
 use crate::site::{INDEX, Site};
@@ -47,19 +50,23 @@ impl Link {
             texts.extend(Entry::find(id).and_then(Entry::code));
         }
         let budget = match ui {
+            [UiChunk::Reference] if chunks.contains(INTERPRETER) => budgets::RHAI_REFERENCE,
             _ if chunks.contains(INTERPRETER) => budgets::RHAI,
             [] => budgets::MOTION,
             [UiChunk::Views] => budgets::COMPARISON,
-            [UiChunk::Panels] => budgets::PANELS,
+            [UiChunk::Algorithm, UiChunk::Panels] => budgets::PANELS,
+            [UiChunk::Setup | UiChunk::Algorithm] => budgets::FIRST_PANEL,
+            [UiChunk::Reference] => budgets::REFERENCE,
             _ => budgets::RUST,
         };
         Self { kind, name: name.to_owned(), budget, chunks, texts }
     }
 
     /// A page in the header, or `None` if it has no budget.
-    fn page(href: &'static str) -> Option<Self> {
-        use UiChunk::{Assignments, Catalog, Editor, Experiments, Lists, Rest, Search};
+    fn page(href: &'static str, language: Language) -> Option<Self> {
+        use UiChunk::{Assignments, Catalog, Editor, Experiments, Lists, Reference, Search};
         let all = Vec::from_iter(PROTOCOLS.iter().map(|it| it.meta().id));
+        let measured = MEASURED_PROTOCOLS.each_ref().map(|column| column.protocol);
         let (budget, ui, protocols): (_, &[_], &[_]) = match href.trim_start_matches("#/") {
             "learn" | "gallery" | "gallery/incidents" | "gallery/exercises"
             | "gallery/lectures" | "gallery/compare" => (budgets::LIST, &[Lists], &[]),
@@ -67,9 +74,9 @@ impl Link {
             "editor" | "editor/labs" => (budgets::EDITOR, &[Editor], &[INTERPRETER]),
             "gallery/rules" => (budgets::ALL_PROTOCOLS, &[Catalog], &all),
             "assignment/grade" => (budgets::ALL_PROTOCOLS, &[Assignments], &all),
-            "gallery/concepts" | "gallery/faq" | "gallery/table" | "gallery/manual/teaching" => {
-                (budgets::REFERENCE, &[Rest], &all)
-            }
+            "gallery/concepts" | "gallery/faq" => (budgets::REFERENCE, &[Reference], &[]),
+            "gallery/table" => (budgets::TABLE, &[Reference], &measured),
+            "gallery/manual/teaching" => (budgets::MANUAL, &[Reference], &all),
             "experiment/" => (budgets::EXPERIMENT, &[Experiments], &[]),
             "gallery/search" => (budgets::SEARCH, &[Search], &[]),
             _ => return None,
@@ -81,28 +88,29 @@ impl Link {
             link.texts.extend(pages.flat_map(|it| Language::ALL.map(|l| it.file(l))).flatten());
             link.texts.extend(templates().next().map(|it| it.file()));
         } else if let Some(name) = href.strip_prefix("#/gallery/manual/") {
-            link.texts.extend(ManualPage::find(name)?.file(Language::default()));
+            link.texts.extend(ManualPage::find(name)?.file(language));
         }
+        link.texts.extend(match href {
+            "#/gallery/concepts" => Some(concepts_file(language)),
+            "#/gallery/faq" => Some(faq_file(language)),
+            SEARCH => Some(quorate_search::index_file(language)),
+            _ => None,
+        });
         Some(link)
     }
 
     /// `sizes` is keyed by the part of each file's name that follows its hash, or else by the part
     /// before it.
     fn bytes(&self, sizes: &BTreeMap<&str, usize>, language: Language) -> Option<usize> {
-        let has = |chunk: UiChunk| self.chunks.contains(&chunk.name());
-        let has_all_styles = has(UiChunk::Lists) || has(UiChunk::Experiments);
-        let search_index = texts::suffix(quorate_search::index_file(language));
+        let has = |chunk: &UiChunk| self.chunks.contains(&chunk.name());
+        let sheets = DEFERRED_SHEETS.map(|(name, chunks)| (name, chunks.iter().any(has)));
         let others = [
-            ("styles_controls", has(UiChunk::Simulator)),
-            ("styles_diagrams", has_all_styles || has(UiChunk::Diagrams)),
-            ("inter", has_all_styles || has(UiChunk::Diagrams)),
-            ("styles_forms", has_all_styles || has(UiChunk::Controls)),
-            ("styles_rest", has_all_styles || has(UiChunk::Tools)),
+            // The sheet for the diagrams declares the font.
+            ("inter", sheets.contains(&("styles_diagrams", true))),
             ("ace", self.kind == "#/editor"),
-            (&search_index, has(UiChunk::Search)),
             ("results", self.kind == "#/experiment/"),
         ];
-        let others = others.into_iter().filter(|it| it.1).map(|it| it.0.to_owned());
+        let others = sheets.into_iter().chain(others).filter(|it| it.1).map(|it| it.0.to_owned());
         let chunks = self.chunks.iter().map(|chunk| format!("{chunk}.wasm"));
         let files = chunks.chain(self.texts.iter().copied().map(texts::suffix)).chain(others);
         let mut bytes: usize = files.map(|name| sizes.get(&*name)).sum::<Option<_>>()?;
@@ -118,12 +126,14 @@ impl Link {
     }
 }
 
-fn links() -> Result<Vec<Link>> {
+fn links(language: Language) -> Result<Vec<Link>> {
     let mut links = Vec::new();
     for Entry { id, .. } in entries() {
         if quorate_catalog::find(id).is_some() {
             links.push(Link::new("motion", id, &[], &[id]));
-            links.push(Link::new("panels", id, &[UiChunk::Panels], &[id]));
+            links.push(Link::new("setup", id, &[UiChunk::Setup], &[id]));
+            links.push(Link::new("algorithm", id, &[UiChunk::Algorithm], &[id]));
+            links.push(Link::new("panels", id, &[UiChunk::Algorithm, UiChunk::Panels], &[id]));
         }
         links.push(Link::new("run", id, &[UiChunk::Diagrams], &[id]));
     }
@@ -142,9 +152,17 @@ fn links() -> Result<Vec<Link>> {
             Link::new("exercise", exercise.id, &[UiChunk::Exercises], &[exercise.protocol()]);
         links.push(Link { budget: link.budget + budgets::EXERCISE_ALLOWANCE, ..link });
     }
+    for reference in REFERENCES {
+        let id = reference.protocol;
+        let mut link = Link::new("reference", id, &[UiChunk::Reference], &[id]);
+        link.texts.extend([reference.file(language), faq_file(language)]);
+        link.texts.extend(Recording::example(reference).map(|example| example.file));
+        links.push(link);
+    }
     let pages = SITE_SECTIONS.iter().flat_map(|section| section.pages).map(|page| page.href);
     for href in pages.chain([SEARCH]) {
-        links.push(Link::page(href).ok_or_eyre(format!("{href} has no download budget"))?);
+        links
+            .push(Link::page(href, language).ok_or_eyre(format!("{href} has no download budget"))?);
     }
     Ok(links)
 }
@@ -168,8 +186,8 @@ pub(crate) fn check(site: &Site) -> Result<()> {
         }
     }
     let mut largest = BTreeMap::new();
-    for link in links()? {
-        for language in Language::ALL {
+    for language in Language::ALL {
+        for link in links(language)? {
             let bytes = link
                 .bytes(&sizes, language)
                 .ok_or_eyre(format!("{} {} lacks a file", link.kind, link.name))?;

@@ -1,48 +1,59 @@
-//! Publishes the lessons, the topics' code, the manual, the experiments' recorded results and the
-//! search indexes as files, which `parts.js` fetches.
+//! Publishes the lessons, the topics' code, the reference, the manual, the experiments' recorded
+//! results and the search indexes as files, which `parts.js` fetches.
 //!
 //! Each file is a JSON object from names to texts, so a truncated download fails to parse.
 
 use quorate_catalog::{EXAMPLES, Entry, TextFile, entries};
 use quorate_experiment::EXPERIMENTS;
 use quorate_i18n::Language;
-use quorate_search::{index_file, prepare};
+use quorate_search::prepare;
 use serde_json::Value;
 
 use crate::site::{Site, hash};
 
 const PREFIX: &str = "text-";
-/// The end of the name of the file that has every text.
+/// The end of the name of the file that has every text with the same hash.
 const BUNDLE: &str = "_all.json";
-/// The start of the name of the file with the recorded results. They are not in the bundle.
+/// The start of the name of the file with the recorded results. They are in no bundle.
 pub(crate) const RESULTS: &str = "results-";
-/// The same for the search indexes.
-pub(crate) const SEARCH: &str = "search-";
 
-/// Adds a file for each text and index, the bundle and the results. Returns the start of the texts'
-/// names. All share one hash, because a list of hundreds would be part of the first download.
-pub(crate) fn add(site: &mut Site) -> String {
+/// The start of the names of each group of files. A group shares one hash, because a list of
+/// hundreds would be part of the first download.
+pub(crate) struct Stems {
+    pub(crate) texts: String,
+    /// The search has its own bundle, so that opening a lesson offline does not parse the indexes.
+    pub(crate) search: String,
+}
+
+/// Adds a file for each text and each part of an index, their bundles and the results.
+pub(crate) fn add(site: &mut Site) -> Stems {
     let lessons = EXAMPLES.iter().map(|example| example.file);
     let code = entries().filter_map(Entry::code);
-    let files: Vec<_> =
-        lessons.chain(code).chain(quorate_reference_html::manual::files()).collect();
-    let json = |files: &[TextFile]| {
-        Value::from_iter(files.iter().map(|it| (it.name, it.get()))).to_string()
+    let reference = Language::ALL.into_iter().flat_map(quorate_reference_html::text_files);
+    let files = lessons.chain(code).chain(reference).chain(quorate_reference_html::manual::files());
+    let texts = Vec::from_iter(files.map(|file| (file, Value::from(file.get()))));
+
+    let recordings = EXPERIMENTS.iter().map(|experiment| experiment.recording);
+    let results = Value::from_iter(recordings.map(|file| (file.name, file.get()))).to_string();
+    let texts = add_group(site, &texts, &results);
+    site.add(&format!("{}.json", texts.replace(PREFIX, RESULTS)), results);
+
+    let indexes = Language::ALL.into_iter().flat_map(prepare);
+    let indexes = Vec::from_iter(indexes.map(|(file, text)| (file, Value::from(text))));
+    Stems { texts, search: add_group(site, &indexes, "") }
+}
+
+/// Adds some files and their bundle, and returns the start of their names. The hash also covers
+/// `other_contents`.
+fn add_group(site: &mut Site, files: &[(TextFile, Value)], other_contents: &str) -> String {
+    let json = |files: &[(TextFile, Value)]| {
+        Value::from_iter(files.iter().map(|(file, text)| (file.name, text.clone()))).to_string()
     };
-    let bundle = json(&files);
-    let results = json(&Vec::from_iter(EXPERIMENTS.iter().map(|it| it.recording)));
-    let indexes = Language::ALL.map(|language| {
-        Value::from_iter([(index_file(language).name, prepare(language))]).to_string()
-    });
-    let hash = hash([&bundle, &results].into_iter().chain(&indexes).map(String::as_bytes));
-    for (language, index) in Language::ALL.into_iter().zip(indexes) {
-        site.add(&format!("{SEARCH}{hash}_{}", suffix(index_file(language))), index);
-    }
-    let stem = format!("{PREFIX}{hash}");
-    site.add(&format!("{RESULTS}{hash}.json"), results);
+    let bundle = json(files);
+    let stem = format!("{PREFIX}{}", hash([bundle.as_bytes(), other_contents.as_bytes()]));
     site.add(&format!("{stem}{BUNDLE}"), bundle);
-    for file in files {
-        site.add(&format!("{stem}_{}", suffix(file)), json(&[file]));
+    for entry in files {
+        site.add(&format!("{stem}_{}", suffix(entry.0)), json(std::slice::from_ref(entry)));
     }
     stem
 }
@@ -52,7 +63,7 @@ pub(crate) fn suffix(file: TextFile) -> String {
     format!("{}.json", file.name.replace('/', "_"))
 }
 
-/// True if the bundle can replace the file with this name.
+/// True if a bundle can replace the file with this name.
 pub(crate) fn is_bundled(name: &str) -> bool {
     name.starts_with(PREFIX) && !is_bundle(name)
 }

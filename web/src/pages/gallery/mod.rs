@@ -6,6 +6,7 @@ mod compare;
 mod exercise_list;
 mod incident;
 mod learn;
+mod loader;
 mod reference;
 mod rules;
 mod search;
@@ -23,6 +24,7 @@ use compare::comparison_list;
 use exercise_list::ExerciseList;
 pub(crate) use incident::IncidentPage;
 use incident::incident_list;
+pub(crate) use loader::GalleryLoader;
 pub(crate) use reference::ReferencePage;
 pub(crate) use rules::BugList;
 pub(crate) use search::{HEADER_SEARCH, SearchPage, search_field};
@@ -30,7 +32,7 @@ pub(crate) use search::{HEADER_SEARCH, SearchPage, search_field};
 /// The element ID of the heading that receives the focus when a page opens.
 const HEADING_ID: &str = "gallery-heading";
 
-/// The gallery page for the current route.
+/// The gallery page for the current route, unless that is the search.
 #[component]
 pub(crate) fn Gallery() -> Html {
     let app = use_app();
@@ -66,7 +68,6 @@ fn content(page: GalleryPage<'_>, app: &AppContext) -> Option<Html> {
         GalleryPage::Table | GalleryPage::Concepts | GalleryPage::Faq | GalleryPage::Manual(_) => {
             html! { <><SectionTabs />{ reference }</> }
         }
-        GalleryPage::Search => deferred(DeferredComponent::SearchPage),
         GalleryPage::Incident(id) => {
             deferred(DeferredComponent::IncidentPage(quorate_catalog::incident(id)?.id))
         }
@@ -78,7 +79,9 @@ fn content(page: GalleryPage<'_>, app: &AppContext) -> Option<Html> {
         GalleryPage::Category(Category::InjectBug) | GalleryPage::Rule { .. } => {
             list(deferred(DeferredComponent::BugList))
         }
-        GalleryPage::Grading | GalleryPage::Category(Category::Lecture) => return None,
+        GalleryPage::Search | GalleryPage::Grading | GalleryPage::Category(Category::Lecture) => {
+            return None;
+        }
     })
 }
 

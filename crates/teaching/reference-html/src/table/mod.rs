@@ -5,8 +5,8 @@ mod measured;
 use std::rc::Rc;
 
 use quorate_catalog::{
-    CatalogExample, TABLE_COLUMNS, TableAdopters, TableAnswers, TableClaim, TableRow, find,
-    incidents,
+    CatalogExample, TABLE_COLUMNS, TableAdopters, TableAnswers, TableClaim, TableRow, incidents,
+    protocol_title,
 };
 use quorate_core::{Language, text, tr};
 
@@ -79,16 +79,16 @@ fn claim_cell(claim: &TableClaim, protocol: &str, language: Language) -> Cell {
 }
 
 fn users_cell(users: &TableAdopters, language: Language) -> Option<Cell> {
-    let meta = find(users.incident_protocol)?.meta();
-    let protocol_incidents = || incidents().filter(|incident| incident.protocol == meta.id);
+    let id = users.incident_protocol;
+    let protocol_incidents = || incidents().filter(|incident| incident.protocol == id);
     let note = text!(
         "{count} {protocol} incident" | "{count} {protocol} incidents",
-        protocol = meta.title,
+        protocol = protocol_title(id)?,
         count = protocol_incidents().count()
     );
     let first = step_link(CatalogExample::INCIDENT, protocol_incidents().next()?.id, 1);
     let cell = Cell::new(escape(users.systems), note.render(language), &first);
-    let list = format!("#/gallery/protocol/{}/section/{INCIDENTS_SECTION}", meta.id);
+    let list = format!("#/gallery/protocol/{id}/section/{INCIDENTS_SECTION}");
     Some(Cell { link: list.into(), ..cell })
 }
 

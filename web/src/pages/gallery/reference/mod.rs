@@ -15,10 +15,10 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, Phrase};
+use quorate_experiment::tradeoffs::MEASURED_PROTOCOLS;
 use quorate_reference_html::manual::ManualPage;
-use quorate_reference_html::{CONCEPT_TITLES, Recording, Reference};
+use quorate_reference_html::{CONCEPT_TITLES, Recording, Reference, concepts_file, faq_file};
 use quorate_scenario::find_protocol;
 use yew::{AttrValue, Html, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
@@ -37,7 +37,17 @@ use table::ComparisonTable;
 pub(crate) fn ReferencePage() -> Html {
     let app = use_app();
     let page = GalleryPage::from_route(&app.route);
-    let is_ready = use_needs(page.and_then(|page| needs(page, app.language())));
+    let has_needs = use_needs(page.and_then(|page| needs(page, app.language())));
+
+    // The page stays while its translation loads, so that the reader keeps their place.
+    let last_shown = use_mut_ref(|| None::<(Route, Html)>);
+    if has_needs {
+        last_shown.replace(Some((app.route.clone(), content(page, &app))));
+    }
+    last_shown.borrow_mut().take_if(|(route, _)| *route != app.route);
+    let content = last_shown.borrow().as_ref().map(|(_, content)| content.clone());
+    let is_ready = content.is_some();
+
     let (container, keeper) = (use_node_ref(), use_mut_ref(|| None));
     let current = keeper.clone();
     use_effect_with((app.route.clone(), is_ready), move |(route, is_ready)| {
@@ -47,14 +57,14 @@ pub(crate) fn ReferencePage() -> Html {
     use_effect_with(size, move |_| {
         keeper.borrow().iter().for_each(PositionKeeper::scroll);
     });
-    let content = if is_ready { content(page, &app) } else { loading_text(app.language()) };
+    let content = content.unwrap_or_else(|| loading_text(app.language()));
     html! { <div ref={container}>{ content }</div> }
 }
 
 fn content(page: Option<GalleryPage<'_>>, app: &AppContext) -> Html {
     let page = match page {
         Some(GalleryPage::Protocol { protocol, .. } | GalleryPage::Section { protocol, .. }) => {
-            find_protocol(protocol, PROTOCOLS).ok().map(|protocol| protocol_page(protocol, app))
+            find_protocol(protocol, &[]).ok().map(|protocol| protocol_page(protocol, app))
         }
         Some(GalleryPage::Table) => Some(html! { <ComparisonTable /> }),
         Some(GalleryPage::Concepts) => Some(concept_list(app.language())),
@@ -69,10 +79,27 @@ fn content(page: Option<GalleryPage<'_>>, app: &AppContext) -> Html {
 fn needs(page: GalleryPage<'_>, language: Language) -> Option<Needs> {
     match page {
         GalleryPage::Protocol { protocol, .. } | GalleryPage::Section { protocol, .. } => {
-            let normal_case = Reference::find(protocol).and_then(Recording::example);
-            Some(normal_case.map_or_else(|| Needs::protocol(protocol), Needs::example))
+            let reference = Reference::find(protocol)?;
+            let texts = Needs::texts([reference.file(language), faq_file(language)]);
+            let normal_case = Recording::example(reference).map(Needs::example);
+            Some(Needs::from_iter([
+                Needs::protocol(protocol),
+                texts,
+                normal_case.unwrap_or_default(),
+            ]))
         }
-        GalleryPage::Manual(name) => Some(Needs::texts(ManualPage::find(name)?.file(language))),
+        GalleryPage::Table => {
+            Some(MEASURED_PROTOCOLS.iter().map(|column| Needs::protocol(column.protocol)).collect())
+        }
+        GalleryPage::Concepts | GalleryPage::Concept(_) => {
+            Some(Needs::texts([concepts_file(language)]))
+        }
+        GalleryPage::Faq => Some(Needs::texts([faq_file(language)])),
+        // The manual decodes its scenarios in order to link them.
+        GalleryPage::Manual(name) => {
+            let text = Needs::texts(ManualPage::find(name)?.file(language));
+            Some(Needs::from_iter([text, Needs::rust_protocols()]))
+        }
         _ => None,
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_catalog::{CatalogExample, PROTOCOLS, example};
+use quorate_catalog::{CatalogExample, example};
 use quorate_core::{Language, text};
 use quorate_diagram::{ClusterOptions, Size};
 use quorate_lesson::{Lesson, LessonContent, LessonPlayer, TimedStep};
@@ -36,7 +36,7 @@ impl StepSnapshot {
             }
             _ => (None, source.text()),
         };
-        let scenario = decode(text, PROTOCOLS).ok()?.scenario;
+        let scenario = decode(text, &[]).ok()?.scenario;
         let lesson = match example {
             Some(example) => Lesson::new(example.try_lesson()?, &scenario).ok()?,
             None => {
@@ -71,12 +71,14 @@ impl StepSnapshot {
     }
 }
 
-/// Downloads the lesson that a link names, and plays it to the step.
+/// Downloads the lesson or the protocol that a link names, and plays it to the step.
 #[hook]
 pub(super) fn use_snapshot(link: &str) -> Rc<Option<StepSnapshot>> {
-    let source = Route::parse(link, "").source();
-    let name = source.as_ref().and_then(Source::example);
-    let is_ready = use_needs(name.and_then(|(group, id)| Needs::builtin(&format!("{group}/{id}"))));
+    let needs = Route::parse(link, "").source().and_then(|source| match source.example() {
+        Some((group, id)) => Needs::builtin(&format!("{group}/{id}")),
+        None => Some(Needs::scenario(source.text())),
+    });
+    let is_ready = use_needs(needs);
     use_memo((link.to_owned(), is_ready), |(link, _)| StepSnapshot::from_link(link))
 }
 

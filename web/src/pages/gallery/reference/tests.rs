@@ -185,6 +185,7 @@ fn holds_at(snapshot: &StepSnapshot, condition: &str) -> bool {
 
 #[test]
 fn every_table_cell_links_to_its_evidence() {
+    quorate_catalog::install();
     for (row, language) in TABLE_ROWS.iter().flat_map(|row| Language::ALL.map(|it| (row, it))) {
         for (index, cell) in cells(row, language).iter().enumerate() {
             let (protocol, subject) = (TABLE_COLUMNS[index].protocol, &MEASURED_PROTOCOLS[index]);

@@ -2,9 +2,10 @@
 
 mod field;
 
-use quorate_core::{Language, text, tr};
-use quorate_search::{Hit, Index, index_file};
-use yew::{Html, component, html, use_effect_with, use_memo};
+use quorate_catalog::TextFile;
+use quorate_core::{Language, Text, text, tr};
+use quorate_search::{Hit, Index, Results, SearchError, index_file};
+use yew::{Html, component, html, use_effect_with, use_memo, use_mut_ref};
 
 use super::incident::byline;
 use crate::platform::browser;
@@ -21,14 +22,6 @@ pub(crate) fn SearchPage() -> Html {
     let app = use_app();
     let language = app.language();
     let query = field::query(&app).unwrap_or_default();
-    let file = index_file(language);
-    // The development build has no prepared files, but it embeds all of their sources.
-    #[cfg(not(feature = "split"))]
-    if file.get().is_none() {
-        file.set(quorate_search::prepare(language));
-    }
-    let has_file = use_needs(Some(Needs::texts([file])));
-    let index = use_memo((file, has_file), |(file, _)| Index::read(file.get()?));
     let is_blank = query.trim().is_empty();
     use_effect_with((), move |()| {
         if is_blank {
@@ -36,41 +29,92 @@ pub(crate) fn SearchPage() -> Html {
             browser::focus(HEADER_SEARCH);
         }
     });
-    let results = (*index).as_ref().map(|index| index.find(&query)).unwrap_or_default();
-    let unknown = (*index).as_ref().map(|index| index.unknown_words(&query)).unwrap_or_default();
+    // The component that sets the other pages' titles may load much later.
+    use_effect_with(language, |language| browser::set_title(tr!(*language, "Search")));
+
+    let file = index_file(language);
+    // The development build has no prepared files, but it embeds all of their sources.
+    #[cfg(not(feature = "split"))]
+    if file.get().is_none() {
+        for (file, text) in quorate_search::prepare(language) {
+            file.set(text);
+        }
+    }
+    let has_file = file.get().is_some();
+    let index = use_memo((language, has_file), |_| Index::read(file.get()?, language));
+
+    // Each render answers the current query, so it does not matter in which order files arrive.
+    let results = match &*index {
+        Some(index) => index.search(&query, &TextFile::get),
+        None if has_file => Err(SearchError::Corrupt),
+        None => Err(SearchError::Missing(vec![file])),
+    };
+    let missing = match &results {
+        Err(SearchError::Missing(files)) => Some(Needs::texts(files.iter().copied())),
+        _ => None,
+    };
+    let is_loading = !use_needs(missing) && !is_blank;
+
+    // The previous results stay until the next ones are complete.
+    let list = use_mut_ref(|| None);
+    if !is_loading {
+        list.replace(
+            results.as_ref().ok().and_then(|results| result_list(&results.hits, language)),
+        );
+    }
+    let list = list.borrow().clone();
+
+    let unknown = results.as_ref().map(|results| &*results.unknown_words).unwrap_or_default();
     let words = unknown.join(tr!(language, ", "));
-    let count = results.len();
-    let rows = results.into_iter().map(|hit| row(hit, language));
-    let status = match count {
-        0 if is_blank => text!("Try “split brain”, “livelock” or “Figure 8”."),
-        0 if !has_file => text!("Loading…"),
-        0 if index.is_none() => text!("The search index is corrupt."),
-        0 if unknown.is_empty() => text!("No results. Try fewer words."),
-        0 => text!("Check the spelling, or try other words."),
-        _ if !unknown.is_empty() => {
+    html! {
+        <main class="gallery" id="gallery">
+            <div class="search-page stack">
+                <h2>{ tr!(language, "Search") }</h2>
+                { search_field(PAGE_SEARCH, &app) }
+                <p role="status">
+                    if !unknown.is_empty() {
+                        <strong>{ tr!(language, "Nothing matches “{words}”.") }</strong>{ " " }
+                    }
+                    <span class="faint">{ status(&results, is_blank).render(language) }</span>
+                </p>
+                if let Some(list) = list {
+                    { list }
+                } else {
+                    <a href={GalleryPage::Category(Category::Lecture).fragment()}>
+                        { tr!(language, "Browse by lecture topic") }
+                    </a>
+                }
+            </div>
+        </main>
+    }
+}
+
+/// Describes the current query's results, and never the previous ones that may still be listed.
+fn status(results: &Result<Results<'_>, SearchError>, is_blank: bool) -> Text {
+    let results = match results {
+        _ if is_blank => return text!("Try “split brain”, “livelock” or “Figure 8”."),
+        // `boot.js` reports a download that keeps failing.
+        Err(SearchError::Missing(_)) => return text!("Loading…"),
+        Err(SearchError::Corrupt) => return text!("The search index is corrupt."),
+        Ok(results) => results,
+    };
+    let count = results.hits.len();
+    match (count, results.unknown_words.is_empty()) {
+        (0, true) => text!("No results. Try fewer words."),
+        (0, false) => text!("Check the spelling, or try other words."),
+        (_, true) => text!("{count} result" | "{count} results"),
+        (_, false) => {
             text!("{count} result for the other words" | "{count} results for the other words")
         }
-        _ => text!("{count} result" | "{count} results"),
-    };
-    html! {
-        <div class="search-page stack">
-            <h2>{ tr!(language, "Search") }</h2>
-            { search_field(PAGE_SEARCH, &app) }
-            <p role="status">
-                if !unknown.is_empty() {
-                    <strong>{ tr!(language, "Nothing matches “{words}”.") }</strong>{ " " }
-                }
-                <span class="faint">{ status.render(language) }</span>
-            </p>
-            if count == 0 {
-                <a href={GalleryPage::Category(Category::Lecture).fragment()}>
-                    { tr!(language, "Browse by lecture topic") }
-                </a>
-            } else {
-                <ul class="result-list surface">{ for rows }</ul>
-            }
-        </div>
     }
+}
+
+fn result_list(hits: &[Hit<'_>], language: Language) -> Option<Html> {
+    if hits.is_empty() {
+        return None;
+    }
+    let rows = hits.iter().map(|hit| row(*hit, language));
+    Some(html! { <ul class="result-list surface">{ for rows }</ul> })
 }
 
 fn row(hit: Hit<'_>, language: Language) -> Html {
@@ -80,8 +124,8 @@ fn row(hit: Hit<'_>, language: Language) -> Html {
                 <strong>{ hit.page.title }</strong>{ " " }
                 <span class="faint">{ hit.page.context }</span>
                 { hit.incident().map(|it| byline(it, language)) }
-                <span>{ hit.excerpt(language) }</span>
-                if let Some((number, title)) = hit.step() {
+                <span>{ hit.excerpt }</span>
+                if let Some((number, title)) = hit.step {
                     <small>
                         { tr!(language, "Step {number}: {title}") }
                     </small>
@@ -98,8 +142,11 @@ mod tests {
 
     #[test]
     fn every_result_links_to_a_page_of_the_app() {
-        let text = quorate_search::prepare(Language::English);
-        for page in Index::read(&text).expect("the index should be valid").pages() {
+        let language = Language::English;
+        let files = quorate_search::prepare(language);
+        let (_, text) =
+            files.iter().find(|(file, _)| *file == index_file(language)).expect("a file");
+        for page in Index::read(text, language).expect("the index should be valid").pages() {
             let route = Route::parse(page.link, "");
             assert_eq!(route.fragment(), page.link);
             match route {
