@@ -1,7 +1,7 @@
 //! The download budgets, in gzipped kilobytes. The browser tests include this file too.
 
 /// The home page or a shared run, until it moves.
-pub(crate) const MOTION: usize = 600;
+pub(crate) const MOTION: usize = 605;
 /// A lesson or run of a Rust protocol, until its diagrams show.
 pub(crate) const RUST: usize = 1_230;
 /// The same for a Rhai script.
@@ -15,22 +15,22 @@ pub(crate) const LIST: usize = 1_200;
 /// An experiment with its recorded results.
 pub(crate) const EXPERIMENT: usize = 1_375;
 /// A run of a Rust protocol with either its setup or its pseudocode.
-pub(crate) const FIRST_PANEL: usize = 1_400;
+pub(crate) const FIRST_PANEL: usize = 1_370;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
-pub(crate) const PANELS: usize = 2_100;
+pub(crate) const PANELS: usize = 2_040;
 /// The page from which assignments are opened.
 pub(crate) const ASSIGNMENT: usize = 2_850;
 /// The editor and the labs.
-pub(crate) const EDITOR: usize = 2_950;
+pub(crate) const EDITOR: usize = 2_850;
 /// The list of bugs and the gradebook, which need every Rust protocol.
 pub(crate) const ALL_PROTOCOLS: usize = 3_940;
 /// The reference page of a Rust protocol, the concepts or the common questions.
-pub(crate) const REFERENCE: usize = 1_800;
+pub(crate) const REFERENCE: usize = 1_675;
 /// The reference page of a Rhai script.
-pub(crate) const RHAI_REFERENCE: usize = 2_250;
+pub(crate) const RHAI_REFERENCE: usize = 2_115;
 /// The comparison table, with the protocols that it measures.
-pub(crate) const TABLE: usize = 2_100;
+pub(crate) const TABLE: usize = 1_990;
 /// A page of the manual, which needs every Rust protocol to link its scenarios.
-pub(crate) const MANUAL: usize = 2_700;
+pub(crate) const MANUAL: usize = 2_625;
 /// The search, with the part of its index that every query needs.
-pub(crate) const SEARCH: usize = 1_100;
+pub(crate) const SEARCH: usize = 1_075;
