@@ -216,8 +216,7 @@ fn an_embed_follows_the_theme_of_its_page_unless_its_url_has_one() {
     // The page declares no `color-scheme`. Its light theme differs from the stored one, and its
     // dark theme from the system's.
     let body = [
-        "<style>.night { color: oklch(0.9 0.02 250) }</style>", // tidy: the host's own color
-        "<style>iframe { height: 200px }</style>
+        "<style>.night { color: lch(90 5 250) } iframe { height: 200px }</style>
          <script>localStorage.quorate = 'theme=dark'</script><main id=text>",
         &custom_element(&format!("?ui=figure{RUN}")),
         &iframe(SAME_ORIGIN, &format!("?embed=1{RUN}")),
@@ -316,6 +315,10 @@ fn an_embed_from_a_phone_fills_wider_paper_and_has_its_own_background() {
     page.resize(718, 480);
     let (.., width, _) = page.select("#stage").rectangle();
     assert!(width >= 328.0, "the picture has shrunk to {width} px");
-    let background = "return getComputedStyle(document.querySelector('.page')).backgroundColor";
-    assert_ne!(page.evaluate(background), "rgba(0, 0, 0, 0)"); // tidy: transparent
+    let background = |css: &str| {
+        let script = "return getComputedStyle(document.querySelector(arguments[0])).background";
+        page.evaluate_with(script, vec![json!(css)])
+    };
+    // The root's background is not printed.
+    assert_eq!(background(".page"), background("html"));
 }
