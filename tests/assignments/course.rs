@@ -31,11 +31,15 @@ fn ready_made_assignments_publish_and_cover_the_course_in_order() {
 
 /// Answers are stored by item ID, which in release 784b7626 was the position.
 #[test]
-fn added_lessons_do_not_renumber_the_items_of_the_raft_assignment() {
-    for language in Language::ALL {
-        let assignment = Assignment::read(COURSE_ASSIGNMENTS[1].definition(language));
-        let items = assignment.unwrap_or_else(|error| panic!("{error}")).items;
-        let ids = Vec::from_iter(items.into_iter().map(|item| item.id)).join(" ");
-        assert_eq!(ids, "1 2 13 14 3 4 15 16 5 6 17 18 7 8 9 10 11 12");
+fn added_lessons_do_not_renumber_the_items_of_an_assignment() {
+    for (index, expected) in [
+        (1, "1 2 13 14 3 4 15 16 5 6 17 18 19 20 21 22 7 8 9 10 11 12"),
+        (2, "1 2 11 12 3 13 14 4 5 6 7 8 9 10"),
+    ] {
+        for language in Language::ALL {
+            let assignment = Assignment::read(COURSE_ASSIGNMENTS[index].definition(language));
+            let items = assignment.unwrap_or_else(|error| panic!("{error}")).items;
+            assert_eq!(Vec::from_iter(items.into_iter().map(|item| item.id)).join(" "), expected);
+        }
     }
 }
