@@ -19,11 +19,11 @@ pub(crate) const FIRST_PANEL: usize = 1_370;
 /// A run of a Rust protocol with its pseudocode, its setup and the checkers' forms.
 pub(crate) const PANELS: usize = 2_040;
 /// The page from which assignments are opened.
-pub(crate) const ASSIGNMENT: usize = 2_850;
+pub(crate) const ASSIGNMENT: usize = 2_865;
 /// The editor and the labs.
 pub(crate) const EDITOR: usize = 2_850;
 /// The list of bugs and the gradebook, which need every Rust protocol.
-pub(crate) const ALL_PROTOCOLS: usize = 3_940;
+pub(crate) const ALL_PROTOCOLS: usize = 3_950;
 /// The reference page of a Rust protocol, the concepts or the common questions.
 pub(crate) const REFERENCE: usize = 1_675;
 /// The reference page of a Rhai script.
