@@ -50,7 +50,7 @@ fn a_misrecorded_read_is_an_error_unless_it_is_the_initial_value() {
     let history =
         r#"{"client":1,"call":"get","key":"k","invoked":1,"returned":2,"answer":"(nil)"}"#;
     drop_file(&page, "history.jsonl", history);
-    page.wait_for_text("use null if the read found no value");
+    page.wait_for_text("Use null if the read found no value");
     page.find("textbox", "Initial value (optional)").press("(nil)");
     page.wait_for_text("The numbers show a prefix of a valid linearization.");
 }
