@@ -146,6 +146,15 @@ fn rumor_spreads_after_idle_sites_start_to_pull() {
     }
 }
 
+/// A's disk acknowledges a ring number without storing it. That write is not pending.
+#[test]
+fn totem_processor_stalls_after_its_disk_has_lied() {
+    let script = "totem n4 c4 x3383586197 w0 visit=7 failrecv=5 bug=t12 ~ 61940us disk A lie
+        1828563us cut A-BCD ~ 2802209us crash BCD ~ 2802209us start BCD ~ 3s heal ~ 3s disk A ok
+        4s X L A1 ~ 30s end";
+    assert_failures(script, &["Termination"]);
+}
+
 /// A reuses a ring ID, and receives a token that counts a message it can never obtain.
 #[test]
 fn lone_totem_processor_gives_up_on_a_stuck_token() {

@@ -49,6 +49,8 @@ pub struct Process {
     pub node: Rc<dyn AnyNode>,
     /// The durable state that has actually reached the disk.
     pub image: Rc<dyn Any>,
+    /// The latest completed write, if a faulty disk acknowledged it without storing all of it.
+    pub false_ack: Option<Rc<dyn Any>>,
     /// The node's status.
     pub status: Status,
     /// The node's settings, if they differ from those of the cluster.
@@ -62,7 +64,8 @@ impl Process {
     #[must_use]
     pub fn new(protocol: &dyn AnyProtocol) -> Self {
         let node = protocol.spawn();
-        Self { image: node.image(), node, status: Status::Crashed, settings: None, clock: 0 }
+        let image = node.image();
+        Self { node, image, false_ack: None, status: Status::Crashed, settings: None, clock: 0 }
     }
 
     /// Runs one handler. Returns true if it changed durable state.
@@ -74,6 +77,7 @@ impl Process {
     /// Discards the volatile state and all writes that have not reached the disk.
     pub fn crash(&mut self) {
         self.status = Status::Crashed;
+        self.false_ack = None;
         make_mut(&mut self.node, AnyNode::fork).crash(&*self.image);
     }
 }

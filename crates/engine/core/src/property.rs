@@ -506,6 +506,14 @@ impl<'a, P: Protocol> Cluster<'a, P> {
         self.processes.get(node.index())?.image.downcast_ref()
     }
 
+    /// The durable state as of the latest write that the disk acknowledged. It differs from
+    /// [`Self::durable`] while a write is pending, and from [`Self::image`] if the disk lied.
+    #[must_use]
+    pub fn acknowledged(&self, node: NodeId) -> Option<&'a P::Durable> {
+        let process = self.processes.get(node.index())?;
+        process.false_ack.as_ref().unwrap_or(&process.image).downcast_ref()
+    }
+
     /// A node's volatile and durable state, or `None` if it is down.
     #[must_use]
     pub fn state(&self, node: NodeId) -> Option<(&'a P, &'a P::Durable)> {

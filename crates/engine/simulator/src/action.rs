@@ -190,6 +190,8 @@ pub enum DiskMode {
 impl DiskMode {
     /// Completes a write by updating the process's disk image according to this mode.
     pub fn store(self, protocol: &dyn AnyProtocol, process: &mut Process, new_image: Rc<dyn Any>) {
+        let is_faulty = matches!(self, Self::KeepsTail | Self::LosesWrites);
+        process.false_ack = is_faulty.then(|| Rc::clone(&new_image));
         match self {
             Self::Healthy | Self::Stalled | Self::Torn => process.image = new_image,
             Self::KeepsTail => process.image = protocol.with_tail(&*process.image, new_image),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use quorate_core::{
     AnyProtocol, Bugs, Effect, Key, ModelRequest, NodeId, Outcome, Parameters, Process, RequestId,
-    Service, Status, Text, Tick, Transport, text,
+    Service, Text, Tick, Transport, text,
 };
 use quorate_simulator::{
     Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World,
@@ -73,18 +73,14 @@ impl StateSpace {
         parameters: Parameters,
         network: Network,
     ) -> Self {
-        let node_state = |index| {
-            let node = protocol.spawn();
-            let image = node.image();
-            NodeState {
-                node: NodeId::new(index),
-                process: Process { node, image, status: Status::Crashed, settings: None, clock: 0 },
-                timers: Vec::new(),
-                writes: Vec::new(),
-                disk: quorate_simulator::DiskMode::Healthy,
-                is_wipe_pending: false,
-                clock: 0,
-            }
+        let node_state = |index| NodeState {
+            node: NodeId::new(index),
+            process: Process::new(protocol),
+            timers: Vec::new(),
+            writes: Vec::new(),
+            disk: quorate_simulator::DiskMode::Healthy,
+            is_wipe_pending: false,
+            clock: 0,
         };
         let config = SearchConfig {
             protocol,

@@ -53,10 +53,8 @@ impl SyncCluster {
             let position = META.parameters.iter().position(|parameter| parameter.id == *id);
             parameters.set(&META, position.expect("the parameter should exist"), *value);
         }
-        let spawn_process = || {
-            let node = entry::<RumorMongering>().spawn();
-            Process { image: node.image(), node, status: Status::Up, settings: None, clock: 0 }
-        };
+        let spawn_process =
+            || Process { status: Status::Up, ..Process::new(entry::<RumorMongering>()) };
         let mut cluster = Self {
             processes: (0..sites).map(|_| spawn_process()).collect(),
             deadlines: vec![None; sites],

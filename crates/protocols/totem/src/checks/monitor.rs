@@ -471,7 +471,7 @@ impl Monitor {
 /// Returns a processor's state if it is running and has no pending disk write.
 fn running_state<'a>(node: NodeId, cluster: &ClusterState<'a>) -> Option<&'a Totem> {
     let is_running =
-        cluster.status(node) == Status::Up && cluster.image(node) == cluster.durable(node);
+        cluster.status(node) == Status::Up && cluster.acknowledged(node) == cluster.durable(node);
     cluster.volatile(node).filter(|_| is_running)
 }
 

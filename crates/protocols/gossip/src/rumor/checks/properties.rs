@@ -415,11 +415,11 @@ fn traffic_violation(site: NodeId, reported_sent: u32, sent: u32) -> Text {
     )
 }
 
-/// Returns true if all of the site's writes are durable, so no outgoing message is waiting for a
-/// flush.
+/// Returns true if the disk has acknowledged all of the site's writes, so no outgoing message is
+/// waiting for a flush.
 fn is_flushed(node: NodeId, cluster: &View<'_>) -> bool {
     let length = |disk: &Disk| disk.rumors.len();
-    cluster.durable(node).map(length) == cluster.image(node).map(length)
+    cluster.durable(node).map(length) == cluster.acknowledged(node).map(length)
 }
 
 impl Rumor {
