@@ -6,8 +6,8 @@ pub(crate) mod unsaved_warning;
 
 use quorate_core::tr;
 use yew::{
-    Callback, ContextProvider, Html, MouseEvent, component, html, use_effect_with, use_mut_ref,
-    use_reducer_eq,
+    Callback, ContextProvider, Html, MouseEvent, component, hook, html, use_effect_with,
+    use_mut_ref, use_reducer_eq,
 };
 
 use crate::navigation::{
@@ -36,7 +36,37 @@ pub(crate) fn App() -> Html {
         let listeners = browser::track_pointer_focus();
         move || drop(listeners)
     });
-    // However a presentation ends, full screen ends with it.
+    use_fullscreen_exit(&app);
+    use_preferences(&app);
+    use_scroll_reset(&app);
+
+    let high_contrast = use_media_query(MORE_CONTRAST) || app.preferences.high_contrast;
+    let has_skip_link =
+        app.route.source().is_some() && !app.shows_home() && !app.presentation.is_figure();
+    html! {
+        <ContextProvider<AppContext> context={app.clone()}>
+            <div class={app.page_classes()} data-contrast={high_contrast.then_some("more")}>
+                if has_skip_link {
+                    <a class="skip" href="#run" onclick={Callback::from(skip_to_cluster_view)}>
+                        { tr!(app.language(), "Skip to cluster view") }
+                    </a>
+                }
+                <Header />
+                { page(&app) }
+                { dialogs(&app) }
+                if !app.presentation.is_embedded() {
+                    <Deferred part={DeferredComponent::PageTitle} priority={Priority::Background} />
+                    <Deferred part={DeferredComponent::FileDrop} priority={Priority::Background} />
+                    { help(&app) }
+                }
+            </div>
+        </ContextProvider<AppContext>>
+    }
+}
+
+/// Leaves full screen when a presentation ends, however it ends.
+#[hook]
+fn use_fullscreen_exit(app: &AppContext) {
     use_effect_with(app.previous_display_mode.is_some(), |&is_presenting| {
         move || {
             if is_presenting {
@@ -44,74 +74,69 @@ pub(crate) fn App() -> Html {
             }
         }
     });
+}
 
-    let (reduces_motion, dispatcher) = (use_media_query(REDUCED_MOTION), app.dispatcher());
+/// Reads the system's motion setting, and applies and stores the user's preferences.
+#[hook]
+fn use_preferences(app: &AppContext) {
+    let dispatcher = app.dispatcher();
+    let reduces_motion = use_media_query(REDUCED_MOTION);
     use_effect_with(reduces_motion, move |reduces| {
         dispatcher.dispatch(AppAction::SetSystemReducesMotion(*reduces));
     });
-    let is_embedded = app.presentation.is_embedded();
     use_effect_with(app.preferences, |preferences| {
         browser::set_document_attributes(preferences.language, preferences.theme.id());
     });
+    let is_embedded = app.presentation.is_embedded();
     use_effect_with((app.stored_preferences, is_embedded), |(stored_preferences, is_embedded)| {
         if !is_embedded {
             browser::save_to_storage(STORAGE_KEY, &stored_preferences.encode());
         }
     });
+}
 
-    // Changing the URL fragment does not reset the scroll position. Most links on the home page are
-    // near the bottom, so scroll back to the top when the user leaves that page. An effect would
-    // run after those of the next page, which may scroll to a section.
+/// Scrolls to the top when the user leaves the home page, whose links are mostly near the bottom.
+/// Changing the URL fragment does not reset the scroll position.
+#[hook]
+fn use_scroll_reset(app: &AppContext) {
+    // An effect would run after those of the next page, which may scroll to a section.
     let showed_home = use_mut_ref(|| false).replace(app.shows_home());
     if showed_home && !app.shows_home() {
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     }
+}
 
-    let high_contrast = use_media_query(MORE_CONTRAST) || app.preferences.high_contrast;
-    let has_simulator = app.route.source().is_some();
-    let has_experiments = matches!(app.route, Route::Experiment(..));
-    let has_gallery = matches!(app.route, Route::Gallery(_)) && !is_embedded;
+/// The page for the current route. Each page has its own position in the list, so that Yew never
+/// reuses one page's `Deferred` for another.
+fn page(app: &AppContext) -> Html {
     let deferred_page = |part: DeferredComponent| {
         html! { <Deferred {part} fallback={loading(app.language())} /> }
     };
+    let is_editor = matches!(app.route, Route::Editor(_));
     html! {
-        <ContextProvider<AppContext> context={app.clone()}>
-            <div class={app.page_classes()} data-contrast={high_contrast.then_some("more")}>
-                if has_simulator && !app.shows_home() && !app.presentation.is_figure() {
-                    <a class="skip" href="#run" onclick={Callback::from(skip_to_cluster_view)}>
-                        { tr!(app.language(), "Skip to cluster view") }
-                    </a>
-                }
-                <Header />
-                if has_simulator {
-                    <SimulatorPage />
-                }
-                if app.route == Route::Course {
-                    { deferred_page(DeferredComponent::CoursePage) }
-                }
-                if has_experiments {
-                    { deferred_page(DeferredComponent::Experiments) }
-                }
-                if matches!(app.route, Route::Assignment(..)) {
-                    { deferred_page(DeferredComponent::Assignment(AssignmentPart::Page)) }
-                }
-                if matches!(app.route, Route::Editor(_)) {
-                    { deferred_page(DeferredComponent::Editor) }
-                }
-                if matches!(app.route, Route::Editor(_)) && assignment_item().is_some() {
-                    <Deferred part={DeferredComponent::Assignment(AssignmentPart::ReturnLink)} />
-                }
-                if has_gallery {
-                    <GalleryLoader />
-                }
-                { dialogs(&app) }
-                if !is_embedded {
-                    <Deferred part={DeferredComponent::PageTitle} priority={Priority::Background} />
-                    <Deferred part={DeferredComponent::FileDrop} priority={Priority::Background} />
-                    { help(&app) }
-                }
-            </div>
-        </ContextProvider<AppContext>>
+        <>
+            if app.route.source().is_some() {
+                <SimulatorPage />
+            }
+            if app.route == Route::Course {
+                { deferred_page(DeferredComponent::CoursePage) }
+            }
+            if matches!(app.route, Route::Experiment(..)) {
+                { deferred_page(DeferredComponent::Experiments) }
+            }
+            if matches!(app.route, Route::Assignment(..)) {
+                { deferred_page(DeferredComponent::Assignment(AssignmentPart::Page)) }
+            }
+            if is_editor {
+                { deferred_page(DeferredComponent::Editor) }
+            }
+            if is_editor && assignment_item().is_some() {
+                <Deferred part={DeferredComponent::Assignment(AssignmentPart::ReturnLink)} />
+            }
+            if matches!(app.route, Route::Gallery(_)) && !app.presentation.is_embedded() {
+                <GalleryLoader />
+            }
+        </>
     }
 }
 

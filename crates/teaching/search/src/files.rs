@@ -46,7 +46,7 @@ pub(crate) fn word_file_number(token: &str) -> usize {
 }
 
 /// Why a search has no results yet.
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SearchError {
     /// The search needs these files. Once it has them, it may ask for others.
     Missing(Vec<TextFile>),

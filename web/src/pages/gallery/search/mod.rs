@@ -2,10 +2,12 @@
 
 mod field;
 
+use std::rc::Rc;
+
 use quorate_catalog::TextFile;
 use quorate_core::{Language, Text, text, tr};
 use quorate_search::{Hit, Index, Results, SearchError, index_file};
-use yew::{Html, component, html, use_effect_with, use_memo, use_mut_ref};
+use yew::{Html, component, hook, html, use_effect_with, use_memo, use_mut_ref};
 
 use super::incident::byline;
 use crate::platform::browser;
@@ -32,37 +34,25 @@ pub(crate) fn SearchPage() -> Html {
     // The component that sets the other pages' titles may load much later.
     use_effect_with(language, |language| browser::set_title(tr!(*language, "Search")));
 
-    let file = index_file(language);
-    // The development build has no prepared files, but it embeds all of their sources.
-    #[cfg(not(feature = "split"))]
-    if file.get().is_none() {
-        for (file, text) in quorate_search::prepare(language) {
-            file.set(text);
-        }
-    }
-    let has_file = file.get().is_some();
-    let index = use_memo((language, has_file), |_| Index::read(file.get()?, language));
-
     // Each render answers the current query, so it does not matter in which order files arrive.
+    let index = use_index(language);
     let results = match &*index {
-        Some(index) => index.search(&query, &TextFile::get),
-        None if has_file => Err(SearchError::Corrupt),
-        None => Err(SearchError::Missing(vec![file])),
+        Ok(index) => index.search(&query, &TextFile::get),
+        Err(error) => Err(error.clone()),
     };
-    let missing = match &results {
+    let missing_files = match &results {
         Err(SearchError::Missing(files)) => Some(Needs::texts(files.iter().copied())),
         _ => None,
     };
-    let is_loading = !use_needs(missing) && !is_blank;
+    let has_files = use_needs(missing_files);
 
     // The previous results stay until the next ones are complete.
-    let list = use_mut_ref(|| None);
-    if !is_loading {
-        list.replace(
-            results.as_ref().ok().and_then(|results| result_list(&results.hits, language)),
-        );
+    let shown_list = use_mut_ref(|| None);
+    if has_files || is_blank {
+        let hits = results.as_ref().map(|results| &*results.hits).unwrap_or_default();
+        shown_list.replace(result_list(hits, language));
     }
-    let list = list.borrow().clone();
+    let list = shown_list.borrow().clone();
 
     let unknown = results.as_ref().map(|results| &*results.unknown_words).unwrap_or_default();
     let words = unknown.join(tr!(language, ", "));
@@ -87,6 +77,23 @@ pub(crate) fn SearchPage() -> Html {
             </div>
         </main>
     }
+}
+
+/// Reads the index once its file has arrived.
+#[hook]
+fn use_index(language: Language) -> Rc<Result<Index<'static>, SearchError>> {
+    let file = index_file(language);
+    // The development build has no prepared files, but it embeds all of their sources.
+    #[cfg(not(feature = "split"))]
+    if file.get().is_none() {
+        for (prepared_file, text) in quorate_search::prepare(language) {
+            prepared_file.set(text);
+        }
+    }
+    use_memo((language, file.get().is_some()), |_| match file.get() {
+        Some(text) => Index::read(text, language).ok_or(SearchError::Corrupt),
+        None => Err(SearchError::Missing(vec![file])),
+    })
 }
 
 /// Describes the current query's results, and never the previous ones that may still be listed.
