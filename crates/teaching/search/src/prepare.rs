@@ -11,6 +11,11 @@ use crate::ranking::TITLE_WEIGHT;
 use crate::sources::{Document, for_each_document, steps};
 use crate::tokens::{identifiers, name_key, normalize, specific_part, tokens};
 
+/// How a match in each kind of name compares with one in a paragraph.
+const SYNONYM_WEIGHT: f32 = 1.9;
+const CONTEXT_WEIGHT: f32 = 1.6;
+const KEYWORD_WEIGHT: f32 = 1.2;
+
 /// Returns the files of the index for readers of a language, with their texts. All protocols, texts
 /// and translations must be available.
 pub fn prepare(language: Language) -> Vec<(TextFile, String)> {
@@ -75,38 +80,56 @@ impl Writer {
     /// Adds a document, which a query can also find through its translations. Their paragraphs
     /// must correspond to its own.
     fn add(&mut self, document: &Document, translations: &[Document], language: Language) {
-        let start = self.texts.len();
-        let versions = || [document].into_iter().chain(translations);
-        for version in versions() {
-            self.add_name(&version.title, TITLE_WEIGHT, true);
-            // Many documents share a context, so matching all of it singles none out.
-            self.add_name(&version.context, 1.6, false);
+        let versions: Vec<&Document> = [document].into_iter().chain(translations).collect();
+
+        let first_field = self.texts.len();
+        for version in &versions {
+            self.add_name(&version.title, TITLE_WEIGHT);
+            self.add_context(&version.context);
         }
-        self.add_page(document, self.texts.len() - start, language);
+        let heading_count = self.texts.len() - first_field;
+        self.add_page(document, heading_count, language);
+
+        // Only the teaching material defines subjects.
         if !document.is_manual {
-            versions().for_each(|it| self.add_subjects(it));
-        }
-        for (name, _) in VOCABULARY.names.iter().filter(|it| document.protocols.contains(&it.1)) {
-            self.add_name(name, 1.6, false);
-        }
-        for wording in versions().flat_map(|it| &it.wordings) {
-            let wording = specific_part(&normalize(wording));
-            self.add_field(&format!("W {}", tokens(&wording).len()), wording);
-        }
-        for index in 0..document.paragraphs.len().max(1) {
-            let synonyms = versions().flat_map(|it| &it.synonyms).map(|it| (it, 1.9));
-            let keywords = versions().flat_map(|it| &it.keywords).map(|it| (it, 1.2));
-            for ((_, name), weight) in synonyms.chain(keywords).filter(|it| it.0.0 == index) {
-                self.add_name(name, weight, true);
+            for version in &versions {
+                self.add_subjects(version);
             }
-            // A paragraph includes its translations, because a query can mix languages.
-            let texts = versions().filter_map(|it| it.paragraphs.get(index));
-            let texts: Vec<_> = texts.map(|it| it.to_lowercase()).collect();
-            let text = texts.join("\n");
-            let token_count = tokens(&text).len() as f32 / texts.len().max(1) as f32;
-            self.add_field(&format!("P {token_count}"), text);
+        }
+        for (name, protocol) in VOCABULARY.names {
+            if document.protocols.contains(protocol) {
+                self.add_context(name);
+            }
+        }
+        for wording in versions.iter().flat_map(|version| &version.wordings) {
+            let text = specific_part(&normalize(wording));
+            self.add_field(&format!("W {}", tokens(&text).len()), text);
+        }
+        // A document is scored by its best paragraph, so it needs one even if it has no text.
+        for index in 0..document.paragraphs.len().max(1) {
+            self.add_paragraph(&versions, index);
         }
         self.fields.push('\n');
+    }
+
+    /// Adds the names that belong to a paragraph, and then its text.
+    fn add_paragraph(&mut self, versions: &[&Document], index: usize) {
+        for (paragraph, synonym) in versions.iter().flat_map(|version| &version.synonyms) {
+            if *paragraph == index {
+                self.add_name(synonym, SYNONYM_WEIGHT);
+            }
+        }
+        for (paragraph, keyword) in versions.iter().flat_map(|version| &version.keywords) {
+            if *paragraph == index {
+                self.add_name(keyword, KEYWORD_WEIGHT);
+            }
+        }
+        // A paragraph includes its translations, because a query can mix languages.
+        let paragraphs = versions.iter().filter_map(|version| version.paragraphs.get(index));
+        let texts: Vec<_> = paragraphs.map(|paragraph| paragraph.to_lowercase()).collect();
+        let text = texts.join("\n");
+        let token_count = tokens(&text).len() as f32 / texts.len().max(1) as f32;
+        self.add_field(&format!("P {token_count}"), text);
     }
 
     fn add_page(&mut self, document: &Document, heading_count: usize, language: Language) {
@@ -137,12 +160,19 @@ impl Writer {
         self.subjects.extend(names.map(|name| specific_part(&normalize(name))));
     }
 
-    fn add_name(&mut self, name: &str, weight: f32, has_key: bool) {
+    /// Adds a name with its key, which earns a bonus if it is the whole query.
+    fn add_name(&mut self, name: &str, weight: f32) {
         let name = normalize(name);
         let specific = specific_part(&name);
         let tokens = tokens(&specific);
-        let key = if has_key { name_key(&tokens) } else { String::new() };
-        self.add_field(&format!("{weight} {} {key}", tokens.len()), name);
+        self.add_field(&format!("{weight} {} {}", tokens.len(), name_key(&tokens)), name);
+    }
+
+    /// Adds a name without a key. Many documents share it, so matching all of it singles none out.
+    fn add_context(&mut self, name: &str) {
+        let name = normalize(name);
+        let token_count = tokens(&specific_part(&name)).len();
+        self.add_field(&format!("{CONTEXT_WEIGHT} {token_count} "), name);
     }
 
     fn add_field(&mut self, field: &str, text: String) {

@@ -16,7 +16,7 @@ use quorate_reference_html::VOCABULARY;
 use crate::index::{Field, Page};
 use crate::search::Search;
 use crate::tokens::{
-    is_question, name_key, normalize, protocol_names, specific_part, stem, tokens,
+    Token, is_question, name_key, normalize, protocol_names, specific_part, stem, tokens,
 };
 
 const RESULTS_MAX: usize = 20;
@@ -73,10 +73,17 @@ pub(crate) struct Found {
     pub(crate) paragraph: usize,
 }
 
+/// A protocol's name in a query.
+struct ProtocolName {
+    /// The set of its tokens.
+    tokens: u32,
+    /// The protocols that the name can mean.
+    ids: Vec<&'static str>,
+}
+
 /// A query, with everything that the word files say about it.
 pub(crate) struct Query {
-    /// The set of tokens and the protocol IDs of each protocol name.
-    names: Vec<(u32, Vec<&'static str>)>,
+    names: Vec<ProtocolName>,
     is_question: bool,
     /// The fields that contain [`VERSUS`], if the query asks for a comparison.
     versus: Vec<usize>,
@@ -121,57 +128,80 @@ impl Search<'_> {
         let text = specific_part(&normalize(text));
         let mut tokens = self.known_tokens(&tokens(&text));
         tokens.truncate(TOKENS_MAX);
-        let names = protocol_names(&text).into_iter().map(|(name, ids)| {
-            let bits = tokens.iter().enumerate().filter(|(_, it)| name.contains(it.text));
-            (bits.map(|(index, _)| 1 << index).sum(), ids)
-        });
-        let names: Vec<(u32, Vec<_>)> = names.collect();
-        let is_name = |index: usize| names.iter().any(|(tokens, _)| tokens & (1 << index) != 0);
-        let rest = tokens.iter().enumerate().filter(|(index, _)| !is_name(*index));
-        let keys = [name_key(&tokens), name_key(rest.map(|(_, token)| token))];
-        let asks_for_comparison = tokens.iter().any(|it| it.text == VERSUS)
-            || names.iter().any(|(_, ids)| ids.iter().all(|id| !names[0].1.contains(id)));
-        let versus = if asks_for_comparison { self.texts.texts_with(VERSUS) } else { Vec::new() };
+        let names = ProtocolName::find_all(&text, &tokens);
+        let name_tokens = ProtocolName::tokens_of(&names);
+        let is_name = |index: usize| name_tokens & (1 << index) != 0;
+
+        let other_tokens = tokens.iter().enumerate().filter(|(index, _)| !is_name(*index));
+        let keys = [name_key(&tokens), name_key(other_tokens.map(|(_, token)| token))];
+        let is_comparison = asks_for_comparison(&tokens, &names);
+        let versus = if is_comparison { self.texts.texts_with(VERSUS) } else { Vec::new() };
+
         let mut matches = vec![Match::default(); self.fields.len()];
         let mut weights = Vec::new();
-        for (index, token) in tokens.iter().enumerate() {
-            let mut fields = self.texts.texts_with(stem(token.text));
-            // The last word may still be incomplete.
-            if fields.is_empty() && index + 1 == tokens.len() {
-                fields = self.texts.texts_with_completion(stem(token.text));
-            }
-            // A term without matches says no more about the subject than a rare one.
-            let rarity = (1.0 + self.fields.len() as f32 / (fields.len() + 20) as f32).ln();
-            // Most Chinese words have two characters.
-            let mut weight = if token.is_word() { rarity } else { rarity / 2.0 };
-            if !is_name(index) && !self.subjects.contains_at(&tokens, index) {
-                weight *= INCIDENTAL_FACTOR;
-            }
-            weights.push(if is_name(index) { weight * NAME_FACTOR } else { weight });
-            // A character that is part of a longer word means little by itself.
-            let continues = |left: usize| match tokens.get(left..left + 2) {
-                Some([left, right]) => right.is_adjacent && !left.is_word() && !right.is_word(),
-                _ => false,
+        for index in 0..tokens.len() {
+            let fields = self.fields_with(&tokens, index);
+            let factor = if is_name(index) {
+                NAME_FACTOR
+            } else if self.subjects.contains_at(&tokens, index) {
+                1.0
+            } else {
+                INCIDENTAL_FACTOR
             };
-            if !(continues(index) || index.checked_sub(1).is_some_and(continues)) {
-                fields.iter().for_each(|field| matches[*field].tokens |= 1 << index);
-            }
-            if token.is_adjacent {
-                let pair = [tokens[index - 1].text, token.text].concat();
-                for field in self.texts.texts_with(stem(&pair)) {
-                    matches[field].tokens |= 0b11 << (index - 1);
-                    matches[field].pairs |= 1 << index;
-                }
-            }
+            weights.push(self.rarity(&tokens[index], fields.len()) * factor);
+            self.mark_matches(&tokens, index, &fields, &mut matches);
         }
         let total: f32 = weights.iter().sum();
         let weights = weights.iter().map(|weight| weight / total).collect();
         Query { names, is_question, versus, keys, weights, matches }
     }
 
+    /// The fields that contain the token at `index`.
+    fn fields_with(&self, tokens: &[Token<'_>], index: usize) -> Vec<usize> {
+        let term = stem(tokens[index].text);
+        let fields = self.texts.texts_with(term);
+        // The last word may still be incomplete.
+        if fields.is_empty() && index + 1 == tokens.len() {
+            return self.texts.texts_with_completion(term);
+        }
+        fields
+    }
+
+    /// The inverse document frequency of a token that occurs in `field_count` fields.
+    fn rarity(&self, token: &Token<'_>, field_count: usize) -> f32 {
+        // A term without matches says no more about the subject than a rare one.
+        let rarity = (1.0 + self.fields.len() as f32 / (field_count + 20) as f32).ln();
+        // Most Chinese words have two characters.
+        if token.is_word() { rarity } else { rarity / 2.0 }
+    }
+
+    /// Adds the token at `index` to the matches of its `fields`, and the pair that it ends to those
+    /// of the fields that contain the pair.
+    fn mark_matches(
+        &self,
+        tokens: &[Token<'_>],
+        index: usize,
+        fields: &[usize],
+        matches: &mut [Match],
+    ) {
+        // A character that is part of a longer word means little by itself.
+        if !is_in_chinese_word(tokens, index) {
+            for field in fields {
+                matches[*field].tokens |= 1 << index;
+            }
+        }
+        if tokens[index].is_adjacent {
+            let pair = [tokens[index - 1].text, tokens[index].text].concat();
+            for field in self.texts.texts_with(stem(&pair)) {
+                matches[field].tokens |= 0b11 << (index - 1);
+                matches[field].pairs |= 1 << index;
+            }
+        }
+    }
+
     /// True if one of a document's wordings matches most of the query, apart from protocol names.
     fn is_answer(&self, query: &Query, fields: Range<usize>) -> bool {
-        let names = query.names.iter().fold(0, |all, (tokens, _)| all | tokens);
+        let names = ProtocolName::tokens_of(&query.names);
         let needed = ANSWER_COVERAGE_MIN * query.weight_of(!names);
         self.fields[fields.clone()].iter().zip(&query.matches[fields]).any(|(field, found)| {
             matches!(field, Field::Wording { .. })
@@ -221,6 +251,38 @@ impl Search<'_> {
     }
 }
 
+/// True if the query has a word for a difference, or names a protocol other than its first.
+fn asks_for_comparison(tokens: &[Token<'_>], names: &[ProtocolName]) -> bool {
+    let is_other = |name: &ProtocolName| name.ids.iter().all(|id| !names[0].ids.contains(id));
+    tokens.iter().any(|token| token.text == VERSUS) || names.iter().any(is_other)
+}
+
+/// True if the token at `index` is a Chinese character directly beside another.
+fn is_in_chinese_word(tokens: &[Token<'_>], index: usize) -> bool {
+    let starts_pair = |left: usize| match tokens.get(left..left + 2) {
+        Some([left, right]) => right.is_adjacent && !left.is_word() && !right.is_word(),
+        _ => false,
+    };
+    starts_pair(index) || (index > 0 && starts_pair(index - 1))
+}
+
+impl ProtocolName {
+    /// Finds the names in a query's text, which has these tokens.
+    fn find_all(text: &str, tokens: &[Token<'_>]) -> Vec<Self> {
+        let mut names = Vec::new();
+        for (name, ids) in protocol_names(text) {
+            let positions = (0..tokens.len()).filter(|index| name.contains(tokens[*index].text));
+            names.push(Self { tokens: positions.map(|index| 1 << index).sum(), ids });
+        }
+        names
+    }
+
+    /// The set of the tokens in any of the names.
+    fn tokens_of(names: &[Self]) -> u32 {
+        names.iter().fold(0, |all, name| all | name.tokens)
+    }
+}
+
 impl Match {
     /// One word of a long name says little more than one word of a paragraph.
     fn strength_in_name(self, weight: f32, token_count: usize) -> f32 {
@@ -243,7 +305,7 @@ impl Query {
         }
         let is_about = |id: &&str| page.protocols.contains(id);
         let mut total = 0.0;
-        for (tokens, ids) in &self.names {
+        for ProtocolName { tokens, ids } in &self.names {
             let preferred = ids.iter().find(|id| VOCABULARY.preferred.contains(id));
             if page.protocols.is_empty() {
                 let matches = &self.matches[page.fields.clone()];
