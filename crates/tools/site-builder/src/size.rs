@@ -99,30 +99,58 @@ impl Link {
         Some(link)
     }
 
-    /// `sizes` is keyed by the part of each file's name that follows its hash, or else by the part
-    /// before it.
+    /// The size of the link's files, or `None` if one is missing. `sizes` is keyed by the part of
+    /// each file's name that follows its hash, or else by the part before it.
     fn bytes(&self, sizes: &BTreeMap<&str, usize>, language: Language) -> Option<usize> {
-        let has = |chunk: &UiChunk| self.chunks.contains(&chunk.name());
-        let sheets = DEFERRED_SHEETS.map(|(name, chunks)| (name, chunks.iter().any(has)));
-        let others = [
-            // The sheet for the diagrams declares the font.
-            ("inter", sheets.contains(&("styles_diagrams", true))),
-            ("ace", self.kind == "#/editor"),
-            ("results", self.kind == "#/experiment/"),
-        ];
-        let others = sheets.into_iter().chain(others).filter(|it| it.1).map(|it| it.0.to_owned());
-        let chunks = self.chunks.iter().map(|chunk| format!("{chunk}.wasm"));
-        let files = chunks.chain(self.texts.iter().copied().map(texts::suffix)).chain(others);
-        let mut bytes: usize = files.map(|name| sizes.get(&*name)).sum::<Option<_>>()?;
-        for chunk in self.chunks.iter().map(String::as_str).chain([MAIN]) {
-            let mut multilingual = MULTILINGUAL.iter().filter(|it| self.chunks.contains(**it));
-            let is_multilingual =
-                multilingual.any(|it| [MAIN, it].contains(&chunk) || precedes(chunk, it));
-            for other in Language::ALL.into_iter().filter(|it| is_multilingual || *it == language) {
-                bytes += sizes.get(&*format!("{chunk}.{}.wasm", other.tag())).unwrap_or(&0);
-            }
+        let mut bytes = 0;
+        for name in self.files() {
+            bytes += sizes.get(&*name)?;
+        }
+        // A chunk has no catalog in the source language, or if it has no strings.
+        for name in self.catalogs(language) {
+            bytes += sizes.get(&*name).unwrap_or(&0);
         }
         Some(bytes)
+    }
+
+    /// The chunks, texts, style sheets and other assets that the link needs.
+    fn files(&self) -> Vec<String> {
+        let mut files = Vec::from_iter(self.chunks.iter().map(|chunk| format!("{chunk}.wasm")));
+        files.extend(self.texts.iter().copied().map(texts::suffix));
+        for (sheet, chunks) in DEFERRED_SHEETS {
+            if chunks.iter().any(|chunk| self.chunks.contains(&chunk.name())) {
+                files.push(sheet.to_owned());
+                // The sheet for the diagrams declares the font.
+                if sheet == "styles_diagrams" {
+                    files.push("inter".to_owned());
+                }
+            }
+        }
+        match self.kind {
+            "#/editor" => files.push("ace".to_owned()),
+            "#/experiment/" => files.push("results".to_owned()),
+            _ => {}
+        }
+        files
+    }
+
+    /// The translations that load with the link's chunks.
+    fn catalogs(&self, reader: Language) -> Vec<String> {
+        let mut catalogs = Vec::new();
+        for chunk in self.chunks.iter().map(String::as_str).chain([MAIN]) {
+            for language in Language::ALL {
+                if language == reader || self.needs_every_language(chunk) {
+                    catalogs.push(format!("{chunk}.{}.wasm", language.tag()));
+                }
+            }
+        }
+        catalogs
+    }
+
+    /// True if `chunk` is one of the link's [`MULTILINGUAL`] chunks, or loads before one.
+    fn needs_every_language(&self, chunk: &str) -> bool {
+        let mut loaded = MULTILINGUAL.into_iter().filter(|name| self.chunks.contains(*name));
+        loaded.any(|name| chunk == MAIN || chunk == name || precedes(chunk, name))
     }
 }
 
