@@ -161,7 +161,7 @@ fn read_events<O: OperationParser>(
         history,
         processes,
         summary,
-        misrecorded_read: None,
+        misrecorded_reads: Vec::new(),
         timestamps: vec![],
         lines,
     })

@@ -36,6 +36,7 @@ use crate::model::{
 };
 pub(crate) use initial_state::replay;
 pub use never_written::NeverWrittenValue;
+use read_results::MisrecordedRead;
 pub use summary::{Doubt, IgnoredField, MissingData, Summary};
 use table::Table;
 use value::{Records, Value};
@@ -199,8 +200,7 @@ pub struct ParsedHistory {
     pub processes: Vec<String>,
     /// Outcome counts and details of any ignored input.
     pub summary: Summary,
-    /// The first read whose result looks like a recording mistake, unless it is the initial value.
-    misrecorded_read: Option<ReadError>,
+    misrecorded_reads: Vec<MisrecordedRead>,
     /// All distinct timestamps in the file, in ascending order. The list is empty if all timestamps
     /// are integers, because those are used directly as logical times.
     timestamps: Vec<String>,
@@ -222,13 +222,13 @@ enum SourceLines {
 impl ParsedHistory {
     /// Applies the user's [initial value](AnyHistory::set_initial_state), if there is one.
     ///
-    /// Otherwise, fails if a read returned something that no operation wrote, and that looks like a
+    /// Fails if a read returned something else that no operation wrote, and that looks like a
     /// recording mistake. The search would report that read as a violation.
     pub fn start_from(&mut self, initial_value: Option<&str>) -> Result<(), ReadError> {
-        match initial_value {
-            Some(text) => self.history.set_initial_state(text),
-            None => self.misrecorded_read.clone().map_or(Ok(()), Err),
+        if let Some(text) = initial_value {
+            self.history.set_initial_state(text)?;
         }
+        read_results::reject_misrecorded(&self.misrecorded_reads, initial_value)
     }
 
     /// Formats a logical time as the corresponding timestamp in the file. For a Jepsen history,

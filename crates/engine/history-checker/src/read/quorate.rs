@@ -34,13 +34,15 @@ pub(super) fn read<'a>(
         Ok(line)
     });
     let mut lines = lines.collect::<Result<Vec<_>, ReadError>>()?;
-    let summary = audit.finish(&mut lines);
+    let mut summary = audit.finish(&mut lines);
     let is_text_store = kind == ModelKind::KeyValue && is_text_store(&lines);
     if !is_text_store {
         read_results::reject_placeholders(&lines)?;
     }
     if kind == ModelKind::KeyValue && !is_text_store {
         update_results::remove_acknowledgments(&mut lines)?;
+        // Unlike the string store, this model checks the answers that remain.
+        summary.ignored_fields.retain(|field| field.name != "answer");
     }
 
     let operations = Operations::new(&lines);
@@ -54,7 +56,7 @@ pub(super) fn read<'a>(
         operations: lines.len(),
         skipped_lines: 0,
         history,
-        misrecorded_read: read_results::find_misrecorded(&lines, kind, is_text_store),
+        misrecorded_reads: read_results::find_misrecorded(&lines, kind, is_text_store),
         processes: clients.into_list(),
         summary,
         timestamps: operations.timestamps.iter().map(ToString::to_string).collect(),

@@ -7,8 +7,9 @@ use quorate_core::text;
 
 use super::audit::FAILURE_VALUES;
 use super::line::{Line, means_unknown};
-use super::value::Value;
+use super::value::{Reader, Value};
 use super::{ModelKind, ReadError};
+use crate::model::quoted;
 
 /// Placeholders that spreadsheets and data frames use for a missing value.
 const PLACEHOLDERS: [&str; 9] = ["NULL", "NA", "N/A", "#N/A", "NaN", "None", "\\N", "-", "?"];
@@ -18,6 +19,14 @@ const EMPTY_RESULTS: [&str; 7] =
 /// If reads return this many distinct values and none was written, they use another encoding, such
 /// as Base64. Fewer could be a short example of a violation.
 const FOREIGN_VALUES_MIN: usize = 3;
+
+/// A read whose result is a recording mistake, unless it is the initial value.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct MisrecordedRead {
+    /// The result, in canonical form.
+    answer: String,
+    error: ReadError,
+}
 
 fn is_write(line: &Line<'_>) -> bool {
     ["write", "set", "put", "cas", "enqueue"].contains(&line.call())
@@ -48,17 +57,37 @@ pub(super) fn reject_placeholders(lines: &[Line<'_>]) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Returns an error for the first read whose result no operation wrote, and which looks like a
-/// recording mistake. Any other unwritten value is left for the search to report as a violation.
+/// Fails with the first of the reads that does not return the initial value or an element of it.
+pub(super) fn reject_misrecorded(
+    reads: &[MisrecordedRead],
+    initial_value: Option<&str>,
+) -> Result<(), ReadError> {
+    let mut initial_values = BTreeSet::new();
+    if let Some(text) = initial_value {
+        // The user may omit a string's quotes.
+        initial_values.extend([text.to_owned(), quoted(text)]);
+        if let Ok(value) = Reader::parse_single(text, 0) {
+            initial_values.insert(value.canonical());
+            initial_values.extend(value.list().unwrap_or_default().iter().map(Value::canonical));
+        }
+    }
+    match reads.iter().find(|read| !initial_values.contains(&read.answer)) {
+        Some(read) => Err(read.error.clone()),
+        None => Ok(()),
+    }
+}
+
+/// Returns the first read of each result that no operation wrote, and that looks like a recording
+/// mistake. Any other unwritten value is left for the search to report as a violation.
 pub(super) fn find_misrecorded(
     lines: &[Line<'_>],
     kind: ModelKind,
     is_text_store: bool,
-) -> Option<ReadError> {
+) -> Vec<MisrecordedRead> {
     // In these histories, a correct read can return something that no single operation wrote.
     let derives_values = lines.iter().any(|line| ["add", "append"].contains(&line.call()));
     if derives_values || matches!(kind, ModelKind::Set | ModelKind::Decision) {
-        return None;
+        return Vec::new();
     }
 
     let values = lines.iter().filter(|line| is_write(line)).filter_map(|line| line.value.as_ref());
@@ -80,7 +109,12 @@ pub(super) fn find_misrecorded(
         && distinct.len() >= FOREIGN_VALUES_MIN
         && distinct.is_disjoint(&written);
 
-    for (line, answer) in results.filter(|(_, answer)| !written.contains(&answer.canonical())) {
+    let mut misrecorded = Vec::new();
+    let mut seen = written;
+    for (line, answer) in results {
+        if !seen.insert(answer.canonical()) {
+            continue;
+        }
         let word = answer.label().to_ascii_lowercase();
         let problem = if means_unknown(&word)
             || FAILURE_VALUES.contains(&word.as_str())
@@ -103,7 +137,8 @@ pub(super) fn find_misrecorded(
         } else {
             continue;
         };
-        return Some(line.error(problem, Some(answer)));
+        let error = line.error(problem, Some(answer));
+        misrecorded.push(MisrecordedRead { answer: answer.canonical(), error });
     }
-    None
+    misrecorded
 }

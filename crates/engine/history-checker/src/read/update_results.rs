@@ -12,6 +12,12 @@ use super::value::Value;
 
 /// Removes the answers that only confirm an update. Fails if an answer has no meaning in the model.
 pub(super) fn remove_acknowledgments(lines: &mut [Line<'_>]) -> Result<(), ReadError> {
+    // An unknown call must be reported before a later answer, because the model may be wrong.
+    let is_known =
+        |line: &&Line<'_>| ["get", "set", "put", "add", "cas", "delete"].contains(&line.call());
+    let known_count = lines.iter().take_while(is_known).count();
+    let lines = &mut lines[..known_count];
+
     let checked_calls: Vec<&str> = ["set", "put", "cas", "delete"]
         .into_iter()
         .filter(|call| usually_returns_new_value(lines, call))

@@ -153,9 +153,10 @@ fn a_result_that_the_model_cannot_interpret_is_an_error() {
 
 #[test]
 fn a_wrong_result_fails_where_updates_return_the_new_value() {
-    for answer in ["1", "null"] {
-        let wrong = format!(r#"set "value":2,"answer":{answer}"#);
-        assert_eq!(verdict(&[r#"set "value":1,"answer":1"#, &wrong]), No);
+    for (call, answer) in [("set", "1"), ("set", "null"), ("put", "1"), ("put", "null")] {
+        let right = format!(r#"{call} "value":1,"answer":1"#);
+        let wrong = format!(r#"{call} "value":2,"answer":{answer}"#);
+        assert_eq!(verdict(&[&right, &wrong]), No, "{wrong}");
     }
 }
 
@@ -180,6 +181,28 @@ fn an_unusual_value_is_valid_if_it_was_written_or_is_the_initial_value() {
     assert_eq!(verdict(&[r#"put "value":"unknown""#, get]), Yes);
     assert_eq!(parse(&log(&[get, PUT_A]), Some("unknown")).as_ref().map(verdict_of), Ok(Yes));
     assert_eq!(verdict(&[PUT_A, GET_B]), No);
+}
+
+#[test]
+fn an_initial_value_excuses_only_the_reads_that_return_it() {
+    let text = log(&[r#"get "answer":"unknown""#, PUT_A, "delete", r#"get "answer":"(nil)""#]);
+    for initial_value in ["unknown", r#""unknown""#] {
+        let error = parse(&text, Some(initial_value)).expect_err("a misrecorded read");
+        assert!(error.starts_with("line 4: no operation wrote"), "{error}");
+    }
+
+    let dequeues = [1, 2, 3].map(|item| format!(r#"dequeue "answer":{item}"#));
+    let text = log(&[r#"enqueue "value":4"#, &dequeues[0], &dequeues[1], &dequeues[2]]);
+    let mut queue = read(&text, Format::Quorate, ModelKind::Queue).expect("a valid history");
+    assert!(queue.start_from(None).is_err() && queue.start_from(Some("[1,2,3]")).is_ok());
+}
+
+#[test]
+fn a_mistyped_call_is_reported_before_a_later_answer() {
+    let add = |answer: bool| format!(r#"add "value":1,"answer":{answer}"#);
+    let (_, result) = read_with_any_model(&log(&[&add(true), "contians", &add(false)]));
+    let error = result.expect_err("an unknown call").message(English);
+    assert!(error.starts_with("line 2: "), "{error}");
 }
 
 #[test]
