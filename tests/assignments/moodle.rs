@@ -7,11 +7,12 @@ use quorate_assignment::{
     Assignment, CsvFormat, Decision, Gradebook, InputRole, Response, Spreadsheet, Table,
 };
 use quorate_core::Language::{self, English};
+use quorate_scenario::decode;
 use quorate_scenario::deflate::{Framing, pack, unpack};
 
 use super::common::{
-    CATALOG, grade_files, grade_with_scores, grades, new_submission, publish, publish_file,
-    text_input,
+    CATALOG, LIBRARY, grade_files, grade_with_scores, grades, new_submission, publish,
+    publish_file, text_input,
 };
 use super::review::{link, quiz};
 
@@ -273,10 +274,30 @@ fn spreadsheet_of_another_assignment_is_rejected_but_not_that_of_another_version
     assert_eq!(mismatch(HOMEWORK, &book.to_csv(CsvFormat::Full)), "");
 }
 
+/// The ID of a standalone exercise is a digest of all its text.
+#[test]
+fn reworded_standalone_exercise_accepts_its_own_spreadsheet() {
+    let exercise = |task: &str| {
+        let script = format!("raft n3 c0\n10 say {task}\n10 goal A leader");
+        let scenario = decode(&script, CATALOG.library.protocols).expect(task).scenario;
+        LIBRARY.resolve_assignment(&scenario, English).expect(task)
+    };
+    let publish = |exercise| Assignment::standalone(exercise).publish(&CATALOG).expect("valid");
+    let original = exercise("Elcet A.");
+    let link = quorate_scenario::link(&original.handout());
+    let class = format!("Student ID,Link\ns1,https://example.org/#/lab?s={link}");
+    let scores = grade_files(&publish(&original), &[("a.csv", &class)]).to_csv(CsvFormat::Full);
+
+    let reworded = exercise("Elect A.");
+    assert_eq!(grade_with_scores(&publish(&reworded), &[], Some(&scores)).import_error(), None);
+    let other = LIBRARY.builtin("two-leaders", English).expect("an exercise");
+    assert!(grade_with_scores(&publish(&other), &[], Some(&scores)).import_error().is_some());
+}
+
 #[test]
 fn links_contain_no_emoticon() {
     let published = publish("[[item]]\nquestion = 'Why?'\ntype = 'text'");
-    let mut respelled = 0;
+    let mut reencoded = 0;
     for seed in 0..120_u32 {
         let numbers = (0..300).map(|n: u32| (n * n + seed).wrapping_mul(2_654_435_761).to_string());
         let text: String = numbers.collect();
@@ -290,7 +311,7 @@ fn links_contain_no_emoticon() {
 
         let data = link.split('.').nth(1).expect("a token");
         let json = unpack(data, Framing::Zlib, 1 << 20).expect("a readable token");
-        respelled += usize::from(pack(&json, Framing::Zlib) != data);
+        reencoded += usize::from(pack(&json, Framing::Zlib) != data);
     }
-    assert!(respelled > 0, "no link would have had an emoticon");
+    assert!(reencoded > 0, "no link would have had an emoticon");
 }

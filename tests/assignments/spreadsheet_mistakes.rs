@@ -390,6 +390,15 @@ fn grade_that_is_corrected_back_to_the_sum_removes_the_override() {
     }
 }
 
+/// Cy has 1 point and an unscored essay, so only an override gives the LMS a grade.
+#[test]
+fn lms_grade_that_equals_an_incomplete_sum_stays_an_override() {
+    let (mut browser, sheet) = partly_scored();
+    assert_eq!(browser.import(&sheet.with(3, OVERRIDE, "9")), "8,6,9,,0");
+    let sheet = browser.export();
+    assert_eq!(browser.import(&sheet.with(3, "Grade for the LMS", "1")), "8,6,1,,0");
+}
+
 #[test]
 fn row_for_a_late_link_is_listed_and_must_stay_aligned() {
     let (mut browser, mut sheet) = partly_scored();

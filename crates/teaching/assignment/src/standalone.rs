@@ -12,7 +12,7 @@ use crate::student_copy::{StudentCopy, digest};
 use crate::submission::{Answer, Solution, Submission};
 
 /// The start of the ID of an assignment that wraps a standalone exercise.
-const ID_PREFIX: &str = "standalone-exercise:";
+pub(crate) const ID_PREFIX: &str = "standalone-exercise:";
 
 impl Assignment {
     /// Creates the assignment whose submissions are the links to solutions of `exercise`.

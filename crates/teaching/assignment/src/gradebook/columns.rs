@@ -44,17 +44,11 @@ fn letters(title: &str) -> String {
     title.to_lowercase().replace(|character: char| !character.is_alphabetic(), "")
 }
 
-/// The columns of a Moodle grading worksheet.
-pub(super) struct Worksheet {
-    participant: usize,
-}
-
-impl Worksheet {
-    pub(super) fn find(titles: &[String]) -> Option<Self> {
-        find(titles, MAXIMUM_TITLES)?;
-        find(titles, GRADE_TITLES)?;
-        Some(Self { participant: find(titles, "identifier 识别码 标识符 id")? })
-    }
+/// Returns the column with Moodle's participant ID, if the table is a grading worksheet.
+pub(super) fn participant_column(titles: &[String]) -> Option<usize> {
+    find(titles, MAXIMUM_TITLES)?;
+    find(titles, GRADE_TITLES)?;
+    find(titles, "identifier 识别码 标识符 id")
 }
 
 /// Returns the columns that say who a student is.
@@ -64,8 +58,7 @@ pub(super) fn identifying_columns(titles: &[String]) -> Vec<usize> {
             || CANVAS_COLUMNS.iter().any(|it| it.eq_ignore_ascii_case(&titles[column]))
             || find(&titles[column..=column], EMAIL_TITLES).is_some()
     });
-    let participant = Worksheet::find(titles).map(|it| it.participant);
-    columns.chain(name_columns(titles)).chain(participant).collect()
+    columns.chain(name_columns(titles)).chain(participant_column(titles)).collect()
 }
 
 /// Returns the columns in which the most cells satisfy the predicate.
@@ -150,7 +143,7 @@ impl SourceColumns {
         Self {
             id,
             names,
-            moodle_account: Worksheet::find(titles).map(|worksheet| worksheet.participant),
+            moodle_account: participant_column(titles),
             // "ID" is a Canvas account only next to one of Canvas's SIS columns.
             canvas_account: find(titles, "sisuserid sisloginid sisid").and(find(titles, "id")),
             email: find(titles, EMAIL_TITLES),

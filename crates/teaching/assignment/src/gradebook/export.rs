@@ -8,7 +8,7 @@ use csv::QuoteStyle;
 use quorate_core::{Language, Phrase, phrase, text, tr};
 
 use super::alignment::columns_to_record;
-use super::columns::{COMMENT_TITLES, GRADE_TITLES, Worksheet, find_all};
+use super::columns::{COMMENT_TITLES, GRADE_TITLES, find_all, participant_column};
 use super::decisions::{column_key, is_ignored};
 use super::feedback::escape_html;
 use super::identity::unquote;
@@ -246,7 +246,7 @@ impl Gradebook {
     }
 
     fn moodle_records(&self) -> Vec<Vec<String>> {
-        let is_worksheet = Worksheet::find(&self.columns).is_some();
+        let is_worksheet = participant_column(&self.columns).is_some();
         let grades = find_all(&self.columns, GRADE_TITLES);
         let comments = find_all(&self.columns, COMMENT_TITLES);
         let records = self.exportable_rows().filter(|row| row.final_grade().is_some()).map(|row| {

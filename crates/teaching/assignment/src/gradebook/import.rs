@@ -279,8 +279,10 @@ impl ExportedColumns {
         let keeps_override = !exported.trim().is_empty()
             && edit(cells, self.decision(Decision::Total), exported).is_none();
         let edits = Vec::from_iter(grade.iter().chain(&final_grade));
+        // While an item has no score, only an override gives the LMS the grade that was entered.
+        let needs_override = final_grade.is_some() && scores.len() < record.scores.len();
         // A grade that is corrected back to the sum must follow later regrades.
-        if keeps_override && !edits.is_empty() && edits.into_iter().all(is_sum) {
+        if keeps_override && !needs_override && !edits.is_empty() && edits.into_iter().all(is_sum) {
             return vec![String::new()];
         }
         // Otherwise, a *Grade* that merely adds up the scores is no override.

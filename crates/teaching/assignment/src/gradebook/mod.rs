@@ -79,7 +79,7 @@ pub use link_report::{LinkReport, LinkResult, Outcome};
 use links::LinkReader;
 use matching::Class;
 pub use preview::{Change, ChangedField, ExportPreview};
-use provenance::Graded;
+use provenance::GradedAssignment;
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
 use score::{ScoredAnswer, Scorer};
 pub use signs::Column;
@@ -148,7 +148,7 @@ impl Gradebook {
 
         let copy = published.student_copy();
         let exercise = published.standalone.as_ref();
-        let graded = Graded { id: &copy.id, title: &copy.title, exercise, catalog };
+        let graded = GradedAssignment { id: &copy.id, title: &copy.title, exercise, catalog };
         for (index, input) in inputs.iter().enumerate() {
             if input.role != InputRole::Scores {
                 continue;

@@ -9,7 +9,7 @@ use super::record::Record;
 use crate::Material;
 use crate::catalog::Catalog;
 use crate::error::excerpt;
-use crate::standalone::{SolutionLink, decode_link};
+use crate::standalone::{ID_PREFIX, SolutionLink, decode_link};
 use crate::submission::Submission;
 use crate::table::scenario_links;
 use crate::token::Document;
@@ -18,7 +18,7 @@ use crate::token::Document;
 const LINKS_MAX: usize = 8;
 
 /// The assignment that is being graded.
-pub(super) struct Graded<'a> {
+pub(super) struct GradedAssignment<'a> {
     pub(super) id: &'a str,
     pub(super) title: &'a str,
     /// The exercise, if it is a standalone one.
@@ -31,15 +31,16 @@ pub(super) struct Graded<'a> {
 pub(super) struct Provenance {
     /// The IDs and titles in the records.
     recorded: BTreeSet<(String, String)>,
-    /// The links that an earlier release has graded. Its records do not name the assignment.
+    /// The graded links of a standalone exercise, or of a release whose records have no ID.
     links: Vec<String>,
 }
 
 impl Provenance {
     pub(super) fn add(&mut self, record: &Record, columns: &ExportedColumns, cells: &[String]) {
-        if let Some(assignment) = &record.assignment {
-            self.recorded.insert(assignment.clone());
-        } else if record.keys.versions.is_some() && self.links.len() < LINKS_MAX {
+        self.recorded.extend(record.assignment.clone());
+        let has_stable_id =
+            matches!(&record.assignment, Some((id, _)) if !id.starts_with(ID_PREFIX));
+        if !has_stable_id && record.keys.versions.is_some() && self.links.len() < LINKS_MAX {
             self.links.push(match columns.submission(cells) {
                 "" => cells.join(" | "),
                 link => link.to_owned(),
@@ -49,13 +50,21 @@ impl Provenance {
 
     /// Returns the reason for rejecting the spreadsheet if it is from another assignment. All
     /// versions of an assignment have the same ID.
-    pub(super) fn mismatch(&self, graded: &Graded<'_>, language: Language) -> Option<String> {
+    pub(super) fn mismatch(
+        &self,
+        graded: &GradedAssignment<'_>,
+        language: Language,
+    ) -> Option<String> {
         // The teacher may have pasted a wrong link into one row.
         let mut linked = Vec::from_iter(self.links.iter().filter_map(|text| read(text, graded)));
-        if linked.iter().any(|(id, _)| id == graded.id) {
+        let has_own_link = linked.iter().any(|(id, _)| id == graded.id);
+        let mut recorded = Vec::from_iter(&self.recorded);
+        if has_own_link {
             linked.clear();
+            // Rewording a standalone exercise changes its ID, but its links still match.
+            recorded.retain(|(id, _)| !id.starts_with(ID_PREFIX));
         }
-        let (id, title) = self.recorded.iter().chain(&linked).find(|(id, _)| id != graded.id)?;
+        let (id, title) = recorded.into_iter().chain(&linked).find(|(id, _)| id != graded.id)?;
 
         Some(if title == graded.title && graded.exercise.is_none() {
             tr!(
@@ -76,7 +85,7 @@ impl Provenance {
 }
 
 /// Returns the ID and title of the assignment that a link answers. Another exercise has no ID.
-fn read(text: &str, graded: &Graded<'_>) -> Option<(String, String)> {
+fn read(text: &str, graded: &GradedAssignment<'_>) -> Option<(String, String)> {
     if Document::Submission.tokens_in(text).next().is_some() {
         let submission = Submission::read(text).ok()?;
         return Some((submission.assignment, submission.title));

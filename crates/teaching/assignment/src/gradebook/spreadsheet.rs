@@ -7,7 +7,7 @@ use super::conflicts::ImportedDecisions;
 use super::export::DECISION_COLUMNS;
 use super::import::{ExportedColumns, Import, MISSING_COLUMN, export_language};
 use super::input::{FileContent, Input};
-use super::provenance::{Graded, Provenance};
+use super::provenance::{GradedAssignment, Provenance};
 use super::record::Record;
 use super::unused_edits::{EditedRow, UnusedEdit};
 use crate::assignment::Assignment;
@@ -113,7 +113,7 @@ impl Spreadsheet {
         language: Language,
     ) -> Option<String> {
         let exercise = assignment.standalone_exercise(catalog);
-        let graded = Graded {
+        let graded = GradedAssignment {
             id: assignment.effective_id(),
             title: &assignment.title,
             exercise: exercise.as_ref(),
@@ -167,7 +167,8 @@ fn worksheets(
     worksheets
 }
 
-/// Tells an export whose own columns were deleted from a table that was made by hand.
+/// True if the row has several decision titles, as in an export whose status and record columns
+/// were deleted.
 fn has_decision_titles(row: &TableRow) -> bool {
     let titles = Vec::from_iter(row.cells.iter().map(|cell| fold_title(cell)));
     Language::ALL.into_iter().any(|language| {
