@@ -100,6 +100,19 @@ fn corrected_file_replaces_the_mistake_and_its_removal_restores_the_scores() {
 }
 
 #[test]
+fn nothing_can_be_restored_after_clear_all() {
+    let page = gradebook();
+    import(&page, &edited(&export(&page), &[(1, ESSAY, "0.9")]));
+    page.evaluate("document.querySelector('.gradebook-inputs details').open = true");
+    page.find("button", "Remove grades.csv").click();
+    wait_for_focus(&page, "“grades.csv” was removed.");
+    page.find("button", "Clear all").click();
+    page.find("button", "Delete submissions and scores").click();
+    page.wait_until("no sources", "return !document.querySelector('.source-list')");
+    assert!(!page.has("button", "Undo"));
+}
+
+#[test]
 fn misaligned_or_incomplete_file_changes_nothing() {
     let page = gradebook();
     let rows = edited(&export(&page), &[(2, ESSAY, "1")]);

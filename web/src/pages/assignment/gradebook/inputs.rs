@@ -296,8 +296,7 @@ pub(super) fn submissions_card(
                 )) }
             }
             if importer.is_confirming {
-                { clear_dialog(slot, assignment.map(assignment_storage_key),
-                    &importer.set_confirming, language) }
+                { clear_dialog(slot, assignment.map(assignment_storage_key), importer, language) }
             }
         </section>
     }
@@ -344,14 +343,16 @@ fn source_list(
 fn clear_dialog(
     slot: StorageSlot<Sources>,
     key: Option<String>,
-    set_open: &Callback<bool>,
+    importer: &Importer,
     language: Language,
 ) -> Html {
-    let onclose = set_open.reform(|()| false);
+    let onclose = importer.set_confirming.reform(|()| false);
     let (close, cancel) = (onclose.clone(), onclose.clone());
+    let spreadsheets = importer.spreadsheets.clone();
     let clear = move || {
         key.iter().for_each(|key| book::clear(key));
         slot.remove();
+        spreadsheets.close_report();
         close.emit(());
     };
     html! {

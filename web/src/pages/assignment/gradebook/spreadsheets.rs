@@ -107,6 +107,11 @@ impl Spreadsheets {
         self.apply(Edit { removed: Some(Rc::new(source)), ..Edit::default() });
     }
 
+    /// Closes the report, whose *Undo* could otherwise restore data that has since been deleted.
+    pub(super) fn close_report(&self) {
+        self.state.set(State::Idle);
+    }
+
     fn sources(&self) -> Rc<Vec<Source>> {
         self.key.as_ref().and_then(|key| slot_with_key(key).get()).unwrap_or_default()
     }
@@ -204,7 +209,7 @@ impl Spreadsheets {
     fn report(&self, Report { id, edit, changes, is_saved }: &Report) -> Html {
         let language = self.language;
         let Edit { removed, added, is_undo } = edit.clone();
-        // *Clear all* or another tab has removed the file.
+        // Another tab has removed the file.
         if added.as_ref().is_some_and(|source| !self.sources().contains(source)) {
             return Html::default();
         }
@@ -217,7 +222,7 @@ impl Spreadsheets {
         };
         let undo = Edit { removed: added.clone(), added: removed.clone(), is_undo: true };
         let can_undo = (added.is_some() || removed.is_some()) && !is_undo;
-        let may_be_lost = added.is_some() && !is_saved;
+        let may_be_lost = added.is_some() && !is_undo && !is_saved;
         let setter = self.state.setter();
         html! {
             <section key={*id} class="sheet surface">
