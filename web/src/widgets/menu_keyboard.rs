@@ -4,6 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, KeyboardEvent, NodeRef, TargetCast};
 
+use crate::platform::browser::focus_element;
+
 /// Returns a key handler for a menu. The arrow keys move the focus. Escape and Tab close the menu.
 pub(crate) fn menu_keyboard(menu: &NodeRef, close: &Callback<()>) -> Callback<KeyboardEvent> {
     let (menu, close) = (menu.clone(), close.clone());
@@ -49,7 +51,6 @@ pub(crate) fn focus_first_item(menu: &NodeRef) {
         menu.query_selector("select, input").ok()??.dyn_into::<HtmlElement>().ok()
     };
     if let Some(element) = item.or_else(field) {
-        // If the element is not focusable, the focus does not change.
-        let _ = element.focus();
+        focus_element(&element);
     }
 }

@@ -165,8 +165,7 @@ fn use_close_on_outside_press(sim: &SimulatorContext) {
 /// does not activate an item such as "Crash".
 fn take_focus(menu: &NodeRef, target: MenuTarget) {
     let Some(element) = menu.cast::<HtmlElement>() else { return };
-    // If the menu is not focusable, the focus does not change.
-    let _ = element.focus();
+    browser::focus_element(&element);
     let is_form =
         matches!(target, MenuTarget::Request(_) | MenuTarget::Command(..) | MenuTarget::Form(_));
     if is_form || element.matches(":focus-visible") == Ok(true) {

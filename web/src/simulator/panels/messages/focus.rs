@@ -27,7 +27,7 @@ pub(super) fn use_list_focus(panel: &NodeRef) -> (Callback<MouseEvent>, Callback
             if let Some((control, row)) = last_clicked.take().filter(|_| has_lost_focus) {
                 let buttons = buttons(&panel, &control);
                 match buttons.get(row).or(buttons.last()) {
-                    Some(button) => _ = button.focus(),
+                    Some(button) => browser::focus_element(button),
                     None => browser::focus("message-list"),
                 }
             }
