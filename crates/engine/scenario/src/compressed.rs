@@ -51,7 +51,7 @@ pub fn is_compressed(text: &str) -> bool {
 /// compression helps. Otherwise, returns the link itself. The result may still be too long.
 ///
 /// A link with an [emoticon](deflate::has_emoticon) is compressed at any length. A custom
-/// protocol's code cannot be respelled instead, because assignment versions depend on its text.
+/// protocol's code cannot be re-encoded instead, because assignment versions depend on its text.
 #[must_use]
 pub fn shorten(link: String, readable_max: usize) -> String {
     let Some(codec) = CODEC.get() else { return link };

@@ -52,7 +52,7 @@ pub fn pack(data: &[u8], framing: Framing) -> String {
 pub fn pack_for_link(data: &[u8]) -> String {
     for level in [LEVEL, FAST_LEVEL] {
         let mut compressed = compress_to_vec_zlib(data, level);
-        // Base64 encodes three bytes at a time, so each empty block respells all that follows it.
+        // Base64 encodes three bytes at a time, so each empty block changes the text that follows.
         for _ in 0..3 {
             let text = URL_SAFE_NO_PAD.encode(&compressed);
             if !has_emoticon(&format!("{text}.")) {

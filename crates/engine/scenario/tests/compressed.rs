@@ -48,7 +48,7 @@ fn packed_data_changes_only_to_avoid_an_emoticon() {
             .iter()
             .any(|emoticon| format!("{text}.end").contains(emoticon))
     };
-    let mut respelled = 0;
+    let mut reencoded = 0;
     for seed in 1..150_u32 {
         let numbers =
             (0..2_000).map(|n: u32| (n * n + seed).wrapping_mul(2_654_435_761).to_string());
@@ -58,9 +58,9 @@ fn packed_data_changes_only_to_avoid_an_emoticon() {
         assert!(!has_emoticon(&text), "seed {seed}");
         assert_eq!(text != plain, has_emoticon(&plain), "seed {seed}");
         assert_eq!(unpack(&text, Framing::Zlib, data.len()), Ok(data), "seed {seed}");
-        respelled += usize::from(text != plain);
+        reencoded += usize::from(text != plain);
     }
-    assert!(respelled > 0);
+    assert!(reencoded > 0);
 }
 
 #[test]

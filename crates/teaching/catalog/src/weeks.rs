@@ -43,8 +43,9 @@ pub struct WeekLab {
     pub steps: &'static [&'static str],
 }
 
-/// A week's optional material. A class link holds only week numbers, so whatever is added to a
-/// released week goes here, where it counts toward neither its completion nor its assignment.
+/// A week's optional material. A class link holds only week numbers, so exercises and labs that
+/// are added to a released week go here. They count toward neither its completion nor its
+/// assignment.
 struct Practice {
     /// The names of the exercises, each as `exercise/ID`.
     exercises: &'static [&'static str],

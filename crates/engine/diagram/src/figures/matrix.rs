@@ -51,7 +51,7 @@ const SMALL_RADIUS: f64 = 13.0;
 const MEDIUM_RADIUS: f64 = 15.0;
 const LARGE_RADIUS: f64 = 19.0;
 const NARROW_PANEL: f64 = 380.0;
-const WIDE_PANEL: f64 = 680.0;
+const WIDE_MATRIX: f64 = 680.0;
 /// Row headers may take this fraction of the panel's width, or this width if that is more.
 const HEADER_SHARE: f64 = 0.3;
 const HEADER_ALLOWANCE: f64 = 90.0;
@@ -98,7 +98,7 @@ impl Grid {
 
         let radius = match canvas.width {
             ..NARROW_PANEL => SMALL_RADIUS,
-            WIDE_PANEL.. => LARGE_RADIUS,
+            WIDE_MATRIX.. => LARGE_RADIUS,
             _ => MEDIUM_RADIUS,
         };
         let left = tracks.width + row_header_width(canvas, matrix, lines, radius);
@@ -382,7 +382,7 @@ fn pitch_range(canvas: &Canvas<'_>, grid: &Grid, rows: &[&Row]) -> [f64; 3] {
     } else {
         let mut tiles = rows.iter().flat_map(|row| &row.tiles);
         let has_timers = tiles.any(|tile| tile.remaining.is_some());
-        let is_large = canvas.width >= WIDE_PANEL && rows.len() <= FEW_ROWS;
+        let is_large = canvas.width >= WIDE_MATRIX && rows.len() <= FEW_ROWS;
         let min = if has_timers { TIMER_PITCH_MIN } else { PITCH_MIN };
         (min, if is_large { LARGE_PITCH } else { PITCH })
     };

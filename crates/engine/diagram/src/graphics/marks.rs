@@ -179,7 +179,7 @@ fn marked_parts(elements: &[Element], highlight: &Highlight) -> Vec<(Area, Outli
     parts
 }
 
-/// Joins neighboring boxes of a row or column. A second pass joins the rows of a block.
+/// Joins neighboring boxes of a row or column.
 fn join(parts: Vec<(Area, Outline)>) -> Vec<(Area, Outline)> {
     let mut joined: Vec<(Area, Outline)> = Vec::new();
     for (area, form) in parts {

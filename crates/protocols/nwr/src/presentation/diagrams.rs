@@ -354,7 +354,7 @@ fn read_quorum_header(
     read: Option<&Access<'_>>,
 ) -> Header {
     let id: String = quorum.iter().map(|replica| replica.to_string()).collect();
-    let is_actual = read.is_some_and(|read| read.end.is_some() && read.quorum == quorum);
+    let is_actual = read.is_some_and(|read| read.is_complete() && read.quorum == quorum);
     let note = if is_actual { tr!(run, "this read") } else { "" };
     Header::new(id, names(quorum.iter())).note(note.to_owned())
 }
@@ -410,7 +410,7 @@ fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {
 
 fn responses(run: &DiagramSource<'_>, read: &Access<'_>) -> Option<Panel> {
     let (step, response) = read.end?;
-    let key = read.command.operation.key();
+    let key = read.key();
     let result = response.versions.for_key(key);
     let messages = run.messages();
     let node = read.coordinator;

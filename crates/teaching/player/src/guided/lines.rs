@@ -158,7 +158,7 @@ impl Narrative {
             } else if let Owner::User(request) = owner
                 && !is_current_round
                 && later.iter().all(|beat| beat.sentence.owner != owner)
-                && !may_have_receded(later, world)
+                && !may_have_lost_holders(later, world)
             {
                 line.badges.extend(self.requests.fate(request, world));
             }
@@ -222,7 +222,8 @@ impl Narrative {
         let world = timeline.world();
         if self.shows_counts(timeline) {
             let mut writes = self.counts.requests.clone();
-            if let Some(lost) = lost_latest_write(world)
+            if !writes.is_empty()
+                && let Some(lost) = lost_latest_write(world)
                 && ClusterOutcome::new(world, Language::English).kind == OutcomeKind::Neutral
             {
                 writes.retain(|id| *id != lost.id);
@@ -230,7 +231,7 @@ impl Narrative {
             return writes;
         }
 
-        // A lost write has left the picture, so it cannot wait for the outcome.
+        // The cluster view no longer shows a lost write, so it is listed at once.
         let headline = self.latest_beat(timeline).filter(|beat| !self.is_past(beat, world));
         let latest = headline.map(|beat| beat.sentence.owner);
         let mut writes = self.requests.lost_after(self.counts.events, world);
@@ -247,7 +248,7 @@ impl Narrative {
 
 /// True if a fault among the `later` beats may have lowered the count of a gossip update, which
 /// would then contradict a sentence about its spread.
-fn may_have_receded(later: &[Beat], world: &World) -> bool {
+fn may_have_lost_holders(later: &[Beat], world: &World) -> bool {
     later.iter().any(|beat| beat.sentence.is_fault())
         && matches!(world.status(&world.running_nodes()), Some(ProtocolStatus::Dissemination(_)))
 }

@@ -24,8 +24,8 @@ fn is_arrival(sentence: &Sentence, rounds: &Rounds) -> bool {
     rounds.arrivals.iter().any(|rule| rule.id == sentence.id)
 }
 
-/// True if a rule describes an exchange between nodes that carries an older write. The picture
-/// shows only the latest update, and would contradict such a sentence.
+/// True if a rule describes an exchange between nodes that carries an older write. The cluster
+/// view shows only the latest update, and would contradict such a sentence.
 fn is_outdated_exchange(sentence: &Sentence, log: &EventLog) -> bool {
     let is_request =
         matches!(sentence.trigger, Trigger::Message(message) if message.from.is_client());
@@ -170,7 +170,7 @@ impl Spreads {
         let Some(rounds) = &monitor.rounds(&world.setup().parameters) else { return };
         self.end_or_start(event, sentences, rounds);
 
-        // An arrival stays for now if it may belong to the update that the picture follows.
+        // An arrival stays for now if it may belong to the update that the cluster view follows.
         let followed = self.0.last_mut().filter(|spread| spread.end.is_none());
         sentences.retain(|sentence| {
             let is_needed =

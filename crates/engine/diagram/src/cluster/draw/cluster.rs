@@ -38,7 +38,7 @@ const PATH_SAMPLE_SIZE: Size = Size::new(10.0, 10.0);
 pub struct ClusterDrawing {
     highlights: Highlights,
     cells: CellStyle,
-    /// The areas that the labels of a stopped picture avoid.
+    /// The areas that the labels of a static diagram avoid.
     placement: Placement,
     /// The layers below the messages.
     background: Vec<Shape>,
@@ -49,7 +49,7 @@ pub struct ClusterDrawing {
     sides: Vec<Vec<NodeId>>,
     messages: MessageDrawing,
     legend: Vec<Label>,
-    /// The key during playback. That of a stopped picture omits the messages that have a label.
+    /// The key during playback. That of a static diagram omits the messages that have a label.
     key: Option<Shape>,
 }
 

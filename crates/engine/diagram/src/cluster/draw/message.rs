@@ -185,7 +185,7 @@ pub(super) struct Placed<'a> {
 
 impl Placed<'_> {
     /// True if `message` can share this symbol. It must have the same sender and symbol, and the
-    /// same receiver unless a partition stops both. A stopped picture also separates the kinds.
+    /// same receiver unless a partition stops both. A static diagram also separates the kinds.
     fn can_stand_for(&self, message: &MessageVisual, symbol: Symbol, is_static: bool) -> bool {
         let own = self.message;
         let is_stopped = |visual: &MessageVisual| {
@@ -328,14 +328,14 @@ impl MessageDrawing {
         let mut placed: Vec<Placed<'_>> = Vec::new();
         for (cached, position) in self.cached.iter().zip(&frame.messages) {
             let message = &cached.visual;
-            // A stopped picture also shows where a message was lost.
+            // A static diagram also shows where a message was lost.
             let opacity =
                 if is_static && frame.time >= message.sent { 1.0 } else { position.opacity };
             if opacity == 0.0 {
                 continue;
             }
 
-            // A cross marks the place where a message was lost, or will be in a stopped picture.
+            // A cross marks where a message was lost. A static diagram also marks a future loss.
             let is_at_wall = message.is_blocked_by_partition
                 && cached.symbol != Symbol::Dot
                 && (is_static || position.progress >= message.stop_fraction);

@@ -1,4 +1,4 @@
-//! The full labels (pills) of the messages in a stopped picture, and of the selected message.
+//! The full labels (pills) of the messages in a static diagram, and of the selected message.
 //!
 //! The place of a label suggests how far its message got, so it stays on its sender's side of a
 //! partition. A message whose label finds no place keeps its marker and its entry in the key.
@@ -107,7 +107,7 @@ impl Importance {
     }
 }
 
-/// Labels the messages of a stopped picture, the most important first. A marked message needs a
+/// Labels the messages of a static diagram, the most important first. A marked message needs a
 /// label unless an equal message has one. Of the others, only the first few get a label.
 pub(super) fn place_all(
     all: &mut [Placed<'_>],
