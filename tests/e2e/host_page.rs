@@ -1,5 +1,4 @@
-//! An embed is a guest: its host page keeps its keys and its scroll position, and sets its theme.
-//! It also prints with that page.
+//! Tests of an embed in its host page: keys, focus, scroll position, theme and printing.
 
 use serde_json::{Value, json};
 
@@ -321,4 +320,80 @@ fn an_embed_from_a_phone_fills_wider_paper_and_has_its_own_background() {
     };
     // The root's background is not printed.
     assert_eq!(background(".page"), background("html"));
+}
+
+/// Before Chromium prints an iframe from another site, it resizes the iframe on screen. One that is
+/// off screen gets the event, but is not redrawn.
+#[test]
+fn an_embed_that_was_resized_off_screen_fits_the_paper() {
+    let lesson = iframe(OTHER_ORIGIN, "?embed=1#/lab?preset=rumor/sixty-four&stop=3");
+    let page = host(&format!("{LONG_TEXT}</p>{lesson}")).open();
+    in_frame(&page, 0, || {
+        page.select(".story-picture:not(.is-loading) svg text");
+        let_timers_run(&page);
+    });
+    page.evaluate("document.querySelector('iframe').width = 740");
+    page.flush_layout();
+    in_frame(&page, 0, || {
+        page.evaluate(
+            "dispatchEvent(new Event('resize'));
+             (window.paper = matchMedia('print')).onchange = () => {
+                 const panels = document.querySelector('.story-picture > .protocol-view > svg');
+                 window.overflow ??= panels.getBoundingClientRect().right - innerWidth;
+             }",
+        );
+    });
+    page.devtools("Page.printToPDF", json!({}));
+    let overflow = in_frame(&page, 0, || page.evaluate("return window.overflow"));
+    assert!(overflow.as_f64().is_some_and(|pixels| pixels <= 0.0), "{overflow} px are cut off");
+    page.take_console(); // Chromium warns about preloads that are used late
+}
+
+/// Returns the results of `measure`, which queries an iframe with `$`, on a phone and on wider
+/// paper. As in real printing, the app gets no chance to redraw in between.
+fn measure_on_screen_and_paper(target: &str, drawing: &str, measure: &str) -> [Value; 2] {
+    let frame = iframe(SAME_ORIGIN, target).replace("900 height=640", "328 height=480");
+    let page = host(&frame).reduced_motion().open();
+    in_frame(&page, 0, || {
+        page.select(drawing);
+        page.wait_until_settled();
+    });
+    let script = format!("const $ = (css) => frames[0].document.querySelector(css); {measure}");
+    let on_screen = page.evaluate(&script);
+    page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+    let on_paper =
+        page.evaluate(&format!("document.querySelector('iframe').width = 718; {script}"));
+    [on_screen, on_paper]
+}
+
+#[test]
+fn a_lessons_cluster_view_keeps_its_place_among_the_panels_on_wider_paper() {
+    let [on_screen, on_paper] = measure_on_screen_and_paper(
+        &format!("?embed=1{QUIZ_LESSON}"),
+        ".story-picture:not(.is-loading) #stage .node",
+        "const cluster = $('#stage').getBoundingClientRect();
+         const panels = $('.story-picture > .protocol-view > svg').getBoundingClientRect();
+         return [cluster.x - panels.x, cluster.y - panels.y, cluster.width, panels.width]
+             .map(Math.round)",
+    );
+    assert_eq!(on_paper, on_screen);
+}
+
+#[test]
+fn a_grid_is_not_stretched_on_wider_paper() {
+    let [on_screen, on_paper] = measure_on_screen_and_paper(
+        "?embed=1&play=0#/lab?s=1.rumor.n400.c1.x5~0.X.A.S5~900.end",
+        ".field canvas",
+        "const canvas = $('.field canvas');
+         const box = canvas.clientWidth / canvas.clientHeight;
+         const fillsBox = getComputedStyle(canvas).objectFit === 'fill';
+         const painted = fillsBox ? box : canvas.width / canvas.height;
+         const outline = $('.grid-overlay .expected').getBoundingClientRect();
+         const offset = outline.x + outline.width / 2 - canvas.clientWidth / 2;
+         const isCentered = Math.abs(offset) < 10;
+         return { box: box.toFixed(1), painted: painted.toFixed(1), isCentered }",
+    );
+    assert_ne!(on_paper["box"], on_screen["box"], "the paper should change the layout");
+    assert_eq!(on_paper["painted"], on_screen["painted"]);
+    assert_eq!([&on_screen["isCentered"], &on_paper["isCentered"]], [true; 2], "the overlay");
 }

@@ -55,13 +55,6 @@
   };
   if (window.frameElement && window.name !== "quorate-playground") followHostTheme(frameElement);
 
-  // `print.css` keeps an embed at this width.
-  const recordWidth = () => {
-    if (!matchMedia("print").matches) root.style.setProperty("--screen-width", `${innerWidth}px`);
-  };
-  recordWidth();
-  addEventListener("resize", recordWidth);
-
   const source = new URL(document.currentScript.src);
   const script = source.searchParams.get("js");
   const resolveUrl = (name) => new URL(name, document.baseURI).href;

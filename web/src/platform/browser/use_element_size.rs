@@ -3,12 +3,13 @@
 use std::cell::Cell;
 
 use gloo::timers::callback::Timeout;
+use gloo::utils::{document_element, window};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, ResizeObserver};
+use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::{NodeRef, hook, use_effect, use_effect_with, use_state_eq};
 
-use super::is_framed;
+use super::{is_framed, media_query};
 
 /// The element's current width and height in whole pixels, or `None` until it has been measured.
 #[hook]
@@ -57,5 +58,18 @@ pub(crate) fn use_element_size(node: &NodeRef) -> Option<(u32, u32)> {
 
 fn measure(element: &Element) -> (u32, u32) {
     let area = element.get_bounding_client_rect();
+    record_screen_width();
     (area.width().round() as u32, area.height().round() as u32)
+}
+
+/// Tells `print.css` the width for which the page is drawn. A `resize` event would not do, because
+/// an iframe that is off screen gets one just before it is printed, but is not redrawn.
+fn record_screen_width() {
+    if media_query("print").is_some_and(|print| print.matches()) {
+        return;
+    }
+    let root: HtmlElement = document_element().unchecked_into();
+    if let Some(width) = window().inner_width().ok().and_then(|width| width.as_f64()) {
+        let _ = root.style().set_property("--screen-width", &format!("{}px", width as u32));
+    }
 }

@@ -24,6 +24,7 @@ pub(super) fn overlay(sim: &SimulatorContext, canvas: &GridCanvas, cut: Option<G
     let cut = cut.map(|cut| polyline("cut-line", &grid.line(cut)));
     let selected = sim.selection().node().filter(|node| !node.is_client());
     let shape = Shape::new("svg", "grid-overlay")
+        .set("viewBox", &format!("0 0 {} {}", canvas.size.0, canvas.size.1))
         .set("aria-hidden", "true")
         .with_all(residue.map(|residue| predicted_extent(sim, canvas, residue)))
         .with_all(grid.partition_wall(sim.language()))
