@@ -315,3 +315,21 @@ fn links_contain_no_emoticon() {
     }
     assert!(reencoded > 0, "no link would have had an emoticon");
 }
+
+#[test]
+fn released_comment_in_moodle_is_replaced() {
+    let mut moodle = Moodle { html: include_str!("../released/comment-1.10.0.html").into() };
+    let corrected = quiz().replace("[2]", "[1]");
+    assert_eq!(moodle.upload(&corrected, "Well done", English).0, "Late\nWell done");
+}
+
+#[test]
+fn released_spreadsheet_knows_its_assignment_and_moodles_cells() {
+    let sheet = include_str!("../released/grades-1.10.0.csv").trim_start_matches('\u{feff}');
+    let import = |text: &str| grade_with_scores(&publish(&quiz()), &[], Some(text));
+    let book = import(sheet);
+    assert_eq!((grades(&book), book.unused_edits()), (vec!["1".to_owned()], Vec::new()));
+    assert_eq!(book.decision(0, Decision::Comment), Some("Check a<b"));
+    assert_eq!(import(&sheet.replace("\"Late", "\"Early")).unused_edits().len(), 1);
+    assert!(mismatch(HOMEWORK, sheet).contains("belongs to another assignment"));
+}
