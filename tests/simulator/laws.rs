@@ -63,6 +63,19 @@ fn random_scenarios_expose_liveness_bugs() {
     assert_eq!(exposed.take(2).count(), 2);
 }
 
+/// Every timeout is rounded to 201 ms, so all eight servers remain candidates.
+#[test]
+fn livelock_from_coarse_timers_is_reported_and_is_no_false_alarm() {
+    let text = "1.raft.n8.c2.x151390777000.G201~15200.end";
+    let scenario = decode(text, PROTOCOLS).expect("a link").scenario;
+    let mut run = start(&scenario);
+    advance(&mut run, end(&scenario));
+    let verdicts = run.world().verdicts();
+    let violated = verdicts.iter().filter(|verdict| verdict.status == PropertyStatus::Violated);
+    assert_eq!(Vec::from_iter(violated.map(|verdict| verdict.property.id)), ["Progress"]);
+    check(false_alarm, [scenario].into_iter());
+}
+
 fn check(law: Law, scenarios: impl Iterator<Item = Scenario>) {
     let failures = scenarios.filter_map(|mut scenario| {
         let apply =
@@ -287,17 +300,36 @@ fn false_alarm(scenario: &Scenario, _: &mut RandomStream) -> Option<String> {
     let mut parameters = (0..scenario.setup.nodes).map(|it| world.parameters_of(NodeId::new(it)));
     let is_warned = world.has_cuts()
         && parameters.any(|it| scenario.setup.protocol.settings_warning(it).is_some());
+    let may_livelock = has_equal_election_timeouts(scenario);
     // No detector can meet a bound on its detection time if its timer fires after that bound.
     let (_, timer_error) = scenario.setup.timer_accuracy.actual_range(0, 0);
     let has_late_timers = timer_error > TOLERATED_TIMER_ERROR;
+    let promises_only_safety = is_warned || may_livelock;
     let mut promised = world
         .verdicts()
         .iter()
         .filter(|it| !has_late_timers || it.property.id != "DetectionTime")
-        .filter(|it| !is_warned || matches!(it.property.expectation, PropertyKind::Always));
+        .filter(|it| {
+            !promises_only_safety || matches!(it.property.expectation, PropertyKind::Always)
+        });
     if let Some(verdict) = promised.find(|it| it.status == PropertyStatus::Violated) {
         let text = verdict.site.and_then(|site| site.text).map(|it| it.render(Language::English));
         return Some(format!("{} ({})", verdict.property.id, text.unwrap_or_default()));
     }
     world.hosts().iter().find_map(|host| Some(host.halt_reason()?.render(Language::English)))
+}
+
+/// True if coarse timers round every election timeout to one value. Nothing then breaks a split
+/// vote, so a reported stall is real.
+fn has_equal_election_timeouts(scenario: &Scenario) -> bool {
+    let setup = &scenario.setup;
+    let timeout = |id: &str| {
+        let index = setup.protocol.meta().parameters.iter().position(|known| known.id == id)?;
+        Some(setup.parameters.get(index) as Tick * MILLISECOND)
+    };
+    let (Some(min), Some(max)) = (timeout("electionmin"), timeout("electionmax")) else {
+        return false;
+    };
+    let (shortest, longest) = setup.timer_accuracy.actual_range(min, max);
+    min < max && shortest == longest
 }
