@@ -17,6 +17,8 @@ use super::generate::{FAULT_PHASE, action, at, by_number, tolerated_scenario};
 use super::{EVENTS_MAX, advance};
 
 const TOLERATED_TIMER_ERROR: Tick = 100 * MILLISECOND;
+/// The number of timer steps that a range of election timeouts needs to break ties reliably.
+const ELECTION_RANGE_STEPS_MIN: u64 = 4;
 
 /// Checks one scenario, and returns a description of the failure, if any.
 type Law = fn(&Scenario, &mut RandomStream) -> Option<String>;
@@ -63,17 +65,27 @@ fn random_scenarios_expose_liveness_bugs() {
     assert_eq!(exposed.take(2).count(), 2);
 }
 
-/// Every timeout is rounded to 201 ms, so all eight servers remain candidates.
 #[test]
 fn livelock_from_coarse_timers_is_reported_and_is_no_false_alarm() {
-    let text = "1.raft.n8.c2.x151390777000.G201~15200.end";
-    let scenario = decode(text, PROTOCOLS).expect("a link").scenario;
-    let mut run = start(&scenario);
-    advance(&mut run, end(&scenario));
-    let verdicts = run.world().verdicts();
-    let violated = verdicts.iter().filter(|verdict| verdict.status == PropertyStatus::Violated);
-    assert_eq!(Vec::from_iter(violated.map(|verdict| verdict.property.id)), ["Progress"]);
-    check(false_alarm, [scenario].into_iter());
+    for text in [
+        // Every timeout is rounded to 201 ms.
+        "1.raft.n8.c2.x151390777000.G201~15200.end",
+        // About 99% of the timeouts are rounded to 199 ms.
+        "1.raft.n9.c2.x5065.G199~15900.end",
+        // The jitter is less than the message delay.
+        "1.raft.n9.c2.x1.G211.J1~15900.end",
+        // An action narrows the range.
+        "1.raft.n8.c2.x1.G176~0.set.electionmax.219~15900.end",
+    ] {
+        let scenario = decode(text, PROTOCOLS).expect("a link").scenario;
+        let mut run = start(&scenario);
+        advance(&mut run, end(&scenario));
+        let verdicts = run.world().verdicts();
+        let violated = verdicts.iter().filter(|verdict| verdict.status == PropertyStatus::Violated);
+        let violated = Vec::from_iter(violated.map(|verdict| verdict.property.id));
+        assert_eq!(violated, ["Progress"], "{text}");
+        check(false_alarm, [scenario].into_iter());
+    }
 }
 
 fn check(law: Law, scenarios: impl Iterator<Item = Scenario>) {
@@ -300,7 +312,7 @@ fn false_alarm(scenario: &Scenario, _: &mut RandomStream) -> Option<String> {
     let mut parameters = (0..scenario.setup.nodes).map(|it| world.parameters_of(NodeId::new(it)));
     let is_warned = world.has_cuts()
         && parameters.any(|it| scenario.setup.protocol.settings_warning(it).is_some());
-    let may_livelock = has_equal_election_timeouts(scenario);
+    let may_livelock = has_few_election_timeouts(world);
     // No detector can meet a bound on its detection time if its timer fires after that bound.
     let (_, timer_error) = scenario.setup.timer_accuracy.actual_range(0, 0);
     let has_late_timers = timer_error > TOLERATED_TIMER_ERROR;
@@ -319,17 +331,17 @@ fn false_alarm(scenario: &Scenario, _: &mut RandomStream) -> Option<String> {
     world.hosts().iter().find_map(|host| Some(host.halt_reason()?.render(Language::English)))
 }
 
-/// True if coarse timers round every election timeout to one value. Nothing then breaks a split
-/// vote, so a reported stall is real.
-fn has_equal_election_timeouts(scenario: &Scenario) -> bool {
-    let setup = &scenario.setup;
-    let timeout = |id: &str| {
-        let index = setup.protocol.meta().parameters.iter().position(|known| known.id == id)?;
-        Some(setup.parameters.get(index) as Tick * MILLISECOND)
-    };
-    let (Some(min), Some(max)) = (timeout("electionmin"), timeout("electionmax")) else {
+/// True if timer granularity leaves a node only a few election timeouts to draw from. A split vote
+/// can then repeat until the deadline, so a reported stall is real.
+fn has_few_election_timeouts(world: &World) -> bool {
+    let setup = world.setup();
+    let index = |id: &str| setup.protocol.meta().parameters.iter().position(|known| known.id == id);
+    let (Some(min), Some(max)) = (index("electionmin"), index("electionmax")) else {
         return false;
     };
-    let (shortest, longest) = setup.timer_accuracy.actual_range(min, max);
-    min < max && shortest == longest
+    (0..setup.nodes).any(|node| {
+        let parameters = world.parameters_of(NodeId::new(node));
+        let range = Tick::from(parameters.get(max).abs_diff(parameters.get(min))) * MILLISECOND;
+        range < ELECTION_RANGE_STEPS_MIN * setup.timer_accuracy.granularity
+    })
 }
