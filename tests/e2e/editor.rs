@@ -197,6 +197,36 @@ fn editing_a_copy_keeps_the_run_of_a_draft_with_the_same_code() {
 }
 
 #[test]
+fn an_earlier_fault_sets_the_users_later_one_aside_after_a_run_or_a_reload() {
+    let page = open_editor("#/editor");
+    paste(&page, COUNTER);
+    page.wait_until("the draft's URL", "return location.hash === '#/editor/draft/1'");
+    let crash_at = |key: Key, node: &str| {
+        page.select("[role=slider]").press(&char::from(key).to_string());
+        page.click_node_menu_item(node, "Crash");
+    };
+    let wait_for_only = |node: &str| {
+        let faults = "[...document.querySelectorAll('.fault-list li')]";
+        page.wait_until(node, &format!("return {faults}.map((it) => it.innerText[0]) == '{node}'"));
+    };
+
+    for reloads in [false, true] {
+        page.find("button", "Run").click();
+        crash_at(Key::PageUp, "C");
+        wait_for_only("C");
+        if reloads {
+            page.reload();
+            wait_for_code(&page, COUNTER);
+        } else {
+            page.find("button", "Run").click();
+        }
+        crash_at(Key::Home, "B");
+        wait_for_only("B");
+        page.find("button", "Clear faults").click();
+    }
+}
+
+#[test]
 fn editor_works_on_a_phone_without_storage() {
     let no_storage = "Object.defineProperty(window, 'localStorage', { get() { throw Error(); } });";
     let page = PageBuilder::new("#/editor").phone().dark().with_script(no_storage).open();

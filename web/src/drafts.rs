@@ -12,6 +12,8 @@ use crate::platform::browser::work_storage::{has_unsaved, hold_back, read, write
 
 /// The file extension for Rhai source files.
 pub(crate) const EXTENSION: &str = ".rhai";
+/// Starts the line of a stored run that says which actions are the user's.
+const RECORD_COMMENT: &str = "# record ";
 
 /// True if reloading the page would lose some of the user's code.
 pub(crate) fn has_unsaved_changes() -> bool {
@@ -64,14 +66,20 @@ fn run_key(number: u32) -> String {
     format!("{DRAFT_RUN}{number}")
 }
 
-/// Returns the script of a draft's latest run. The next run reuses its seed and actions.
-pub(crate) fn load_run(number: u32) -> Option<String> {
-    read(&run_key(number))
+/// Returns the script of a draft's latest run, and the player's record of it, which may be empty.
+/// The next run reuses its seed and actions.
+pub(crate) fn load_run(number: u32) -> Option<(String, String)> {
+    let text = read(&run_key(number))?;
+    match text.strip_prefix(RECORD_COMMENT).and_then(|rest| rest.split_once('\n')) {
+        Some((record, script)) => Some((script.to_owned(), record.to_owned())),
+        None => Some((text, String::new())),
+    }
 }
 
-/// Stores the script of a draft's latest run.
-pub(crate) fn save_run(number: u32, script: &str) {
-    write(&run_key(number), Some(script));
+/// Stores a draft's latest run. The record is a comment, so the stored text is still a script.
+pub(crate) fn save_run(number: u32, script: &str, record: Option<&str>) {
+    let comment = record.map(|record| format!("{RECORD_COMMENT}{record}\n")).unwrap_or_default();
+    write(&run_key(number), Some(&(comment + script)));
 }
 
 fn update(number: u32, code: Option<&str>) {
@@ -107,11 +115,12 @@ pub(crate) fn import(code: &str) -> u32 {
 /// drafts are never modified.
 pub(crate) fn import_with_run(code: &str, script: &str) -> u32 {
     let code = normalize(code);
-    let is_same =
-        |number: &u32| has_code(*number, &code) && load_run(*number).as_deref() == Some(script);
+    let is_same = |number: &u32| {
+        has_code(*number, &code) && load_run(*number).is_some_and(|(stored, _)| stored == script)
+    };
     draft_numbers().into_iter().find(is_same).unwrap_or_else(|| {
         let number = create(&code);
-        save_run(number, script);
+        save_run(number, script, None);
         number
     })
 }

@@ -3,6 +3,11 @@
 //! A link holds all actions alike. The page therefore keeps the record beside the link, so that an
 //! action in the past drops the same later actions before and after a reload.
 
+use std::collections::BTreeSet;
+
+use quorate_scenario::Scenario;
+use quorate_simulator::ScheduledAction;
+
 use crate::lesson::Cause;
 use crate::{Mode, Player, Session};
 
@@ -26,9 +31,17 @@ impl Player {
     pub fn record(&self) -> String {
         let mut text = String::from(mode_letter(self.mode()));
         for session in self.sessions() {
-            session.write_record(&mut text);
+            session.write_record(session.timeline.branch().actions(), &mut text);
             text.push(' ');
         }
+        text
+    }
+
+    /// The record for a repetition of the first run, whose code, settings or actions may differ.
+    #[must_use]
+    pub fn record_for(&self, repetition: &Scenario) -> String {
+        let mut text = String::from(mode_letter(self.mode()));
+        self.first.write_record(&repetition.actions, &mut text);
         text
     }
 
@@ -56,12 +69,16 @@ const fn mode_letter(mode: Mode) -> char {
 }
 
 impl Session {
-    fn write_record(&self, text: &mut String) {
+    fn write_record(&self, actions: &[ScheduledAction], text: &mut String) {
         if self.is_new_run {
             text.push(NEW_RUN);
         }
-        for scheduled in self.timeline.branch().actions() {
-            let letter = if !self.opened_scenario.actions.contains(scheduled) {
+        // Edited code can renumber what an action refers to, so the time identifies the user's.
+        let is_new = |action: &&ScheduledAction| !self.opened_scenario.actions.contains(action);
+        let own = self.timeline.branch().actions().iter().filter(is_new);
+        let times = BTreeSet::from_iter(own.map(|action| action.at));
+        for scheduled in actions {
+            let letter = if times.contains(&scheduled.at) && is_new(&scheduled) {
                 USER
             } else if Some(scheduled.at) <= self.recorded_until {
                 RECORDED
@@ -126,6 +143,20 @@ mod tests {
         player.command(Command::Act(vec![crash(1)]));
         let actions = player.scenario().actions;
         assert!(actions.into_iter().map(|scheduled| scheduled.action).eq([crash(1), crash(2)]));
+    }
+
+    #[test]
+    fn a_repetition_with_fewer_actions_knows_which_are_the_users() {
+        let id = quorate_catalog::DEFAULT_PROTOCOL.meta().id;
+        let mut player = open(&format!("{id} w0~100 crash B~500 crash C~600 end"));
+        player.command(Command::Act(vec![crash(0)]));
+        let mut repetition = player.scenario();
+        repetition.actions.remove(0);
+
+        let mut repeated = open(&link(&repetition));
+        repeated.restore_record(&player.record_for(&repetition));
+        let scripted = repeated.unchanged_scenario().actions;
+        assert!(scripted.into_iter().map(|scheduled| scheduled.action).eq([crash(2)]));
     }
 
     #[test]

@@ -102,13 +102,17 @@ impl Document {
         Ok(initial_scenario(initial_setup(compile(code)?, SEED)))
     }
 
-    /// Returns the scenario that provides the seed and actions for the document's first run.
-    pub(super) fn initial_run(self, language: Language) -> Option<Scenario> {
+    /// Returns the scenario that provides the seed and actions for the document's first run, and
+    /// the player's record of it.
+    pub(super) fn initial_run(self, language: Language) -> Option<(Scenario, String)> {
         match self {
-            Self::Draft(number) => Some(decode(&drafts::load_run(number)?, &[]).ok()?.scenario),
+            Self::Draft(number) => {
+                let (script, record) = drafts::load_run(number)?;
+                Some((decode(&script, &[]).ok()?.scenario, record))
+            }
             // A topic's lesson may enable a bug or disable the workload, so use its defaults.
             Self::Template(template) if Entry::find(template.id).is_some() => None,
-            Self::Template(template) => template.scenario(language),
+            Self::Template(template) => Some((template.scenario(language)?, String::new())),
             Self::Step(_) => None,
         }
     }

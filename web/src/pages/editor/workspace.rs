@@ -105,7 +105,7 @@ impl Workspace {
         self.error.set(None);
         let saved_document = self.document().save(code);
         if self.document.replace(saved_document) != saved_document {
-            self.save_run(self.scenario().as_ref());
+            self.save_current_run();
             replace(saved_document.route(), &self.app.dispatcher());
         }
     }
@@ -131,9 +131,16 @@ impl Workspace {
         self.session.as_ref().map(|it| it.player(Player::scenario))
     }
 
-    fn save_run(&self, scenario: Option<&Scenario>) {
-        if let (Document::Draft(number), Some(scenario)) = (self.document(), scenario) {
-            drafts::save_run(number, &script(scenario));
+    fn save_current_run(&self) {
+        if let Some(session) = &*self.session {
+            session.player(|player| self.save_run(player));
+        }
+    }
+
+    fn save_run(&self, player: &Player) {
+        if let Document::Draft(number) = self.document() {
+            let record = player.sessions().any(Session::is_changed).then(|| player.record());
+            drafts::save_run(number, &script(&player.scenario()), record.as_deref());
         }
     }
 
@@ -165,7 +172,8 @@ impl Workspace {
             None => compiled_scenario,
         };
         change(&mut scenario);
-        self.show(Session::open(skip_idle_start(scenario)), true);
+        let record = self.session.as_ref().map(|it| it.player(|old| old.record_for(&scenario)));
+        self.show(open_run(scenario, &record.unwrap_or_default()), true);
         true
     }
 
@@ -175,7 +183,7 @@ impl Workspace {
         let autoplay = self.app.animates();
         let open = if autoplay { Session::replay } else { Session::open };
         self.app.dispatch(AppAction::Select(Selection::Nothing));
-        self.show(open(decoded.scenario), autoplay);
+        self.show(Player::new(open(decoded.scenario), None), autoplay);
     }
 
     /// Opens a failed lab test at its violation. A run without one, such as a run whose property
@@ -189,7 +197,8 @@ impl Workspace {
         let mut session = Session::open(decoded.scenario);
         session.seek_site(&trace.site);
         self.app.dispatch(AppAction::Select(Selection::Nothing));
-        let shown = Counterexample { session: self.show(session, false), trace: Rc::new(trace) };
+        let session = self.show(Player::new(session, None), false);
+        let shown = Counterexample { session, trace: Rc::new(trace) };
         self.failure.set(Some(FailedRun {
             step,
             shown,
@@ -198,9 +207,8 @@ impl Workspace {
         }));
     }
 
-    fn show(&self, session: Session, autoplay: bool) -> SessionHandle {
-        self.save_run(Some(&session.scenario()));
-        let mut player = Player::new(session, None);
+    fn show(&self, mut player: Player, autoplay: bool) -> SessionHandle {
+        self.save_run(&player);
         player.start(self.app.player_settings(), autoplay);
         let session = SessionHandle::new(player);
         self.session.set(Some(session.clone()));
@@ -265,6 +273,13 @@ impl Workspace {
     }
 }
 
+/// Opens a run shortly before its first message. `record` says which actions are the user's.
+fn open_run(scenario: Scenario, record: &str) -> Player {
+    let mut player = Player::new(Session::open(skip_idle_start(scenario)), None);
+    player.restore_record(record);
+    player
+}
+
 /// On a narrow screen, scrolls the page to the element that shows a command's result.
 fn reveal(selector: &str) {
     if browser::media_query(STACKED_LAYOUT_QUERY).is_some_and(|query| query.matches())
@@ -292,12 +307,11 @@ pub(super) fn WorkspaceProvider(props: &WorkspaceProps) -> Html {
         // If the code does not compile, fall back to an empty protocol so that the cluster view
         // still shows nodes.
         let compiled_scenario = document.scenario(&code).or_else(|_| document.scenario("")).ok()?;
-        let scenario = match document.initial_run(language) {
-            Some(previous) if check(&code).is_err() => previous,
-            Some(previous) => repeat(&previous, compiled_scenario),
-            None => compiled_scenario,
+        let mut player = match document.initial_run(language) {
+            Some((previous, record)) if check(&code).is_err() => open_run(previous, &record),
+            Some((previous, record)) => open_run(repeat(&previous, compiled_scenario), &record),
+            None => open_run(compiled_scenario, ""),
         };
-        let mut player = Player::new(Session::open(skip_idle_start(scenario)), None);
         // A guided lab starts paused, so that the animation does not distract from the text.
         player.start(app.player_settings(), app.animates() && document.step().is_none());
         Some(SessionHandle::new(player))
@@ -416,7 +430,7 @@ fn RunProvider(props: &RunProps) -> Html {
     let workspace = use_workspace();
     use_effect_with(sim.player(Player::edit_count), move |edit_count| {
         if *edit_count > 0 {
-            workspace.save_run(workspace.scenario().as_ref());
+            workspace.save_current_run();
         }
     });
     html! {
