@@ -22,6 +22,17 @@ fn grade_twice(roster: &str) -> [Gradebook; 2] {
 }
 
 #[test]
+fn canvas_gradebook_with_numbered_logins_and_equal_grades_is_no_worksheet() {
+    let roster = "Student,ID,SIS User ID,SIS Login ID,Homework (12)\nPoints Possible,,,,3.00\n\
+                  Ada,1,s1,user1,0.00\nCy,3,s3,user3,0.00";
+    for book in grade_twice(roster) {
+        assert_eq!(grades(&book), ["3", "0"]);
+        let held = book.plan_export(Lms::Canvas).preview().held;
+        assert_eq!((&*held[0].id, held[0].reason), ("s1", HoldReason::Differs));
+    }
+}
+
+#[test]
 fn existing_grades_are_protected_in_every_kind_of_roster() {
     let moodle = "First name,ID number,Assignment: Homework (Real)";
     let scale = "Identifier,Name,ID number,Grade,Scale";

@@ -34,7 +34,9 @@ pub(crate) fn describe_grades(table: &mut EntryTable, position: usize, links: &L
     }
     let maximum = find(titles, MAXIMUM_TITLES).or(find(titles, "scale skala"));
     let changeable = find(titles, CHANGEABLE_TITLES);
-    let is_worksheet = is_worksheet(titles, entries, maximum.is_some());
+    let is_canvas = !maximums.is_empty() || find(titles, "sisuserid sisloginid").is_some();
+    // Numbered logins beside equal grades would resemble a worksheet.
+    let is_worksheet = !is_canvas && is_worksheet(titles, entries, maximum.is_some());
     let (mut grades, comments) = if is_worksheet {
         [GRADE_TITLES, COMMENT_TITLES].map(|names| Vec::from_iter(find(titles, names))).into()
     } else {
@@ -47,7 +49,6 @@ pub(crate) fn describe_grades(table: &mut EntryTable, position: usize, links: &L
         || maximums.iter().any(|cell| cell.starts_with(|it: char| it.is_ascii_digit()))
         || (!has_links && has_canvas_assignments(titles, entries))
         || (!has_links && titles.iter().any(|title| is_grade_item(title)));
-    let is_canvas = !maximums.is_empty() || find(titles, "sisuserid sisloginid").is_some();
     let title = if is_canvas { values(titles, &grades) } else { String::new() };
     let download = (!grades.is_empty()).then(|| {
         // Under another name, the same content is a new download of unchanged grades.
