@@ -112,6 +112,13 @@ impl Item {
         if self.is_added() { self.question() == other.question() } else { self.id == other.id }
     }
 
+    /// True if two attempts have the same answer. An attempt that lacks the item may have answered
+    /// it under another wording and position, so its answer is unknown rather than blank.
+    pub(crate) fn has_same_answer(&self, other: &Self) -> bool {
+        let is_known = |item: &Self| !item.is_lacking && !item.is_added();
+        self.answer == other.answer && is_known(self) && is_known(other)
+    }
+
     /// True if only the question identifies the item.
     fn is_added(&self) -> bool {
         self.question() == Some(self.id)

@@ -123,7 +123,7 @@ pub(crate) struct Entered {
 }
 
 /// The rows of one student or one unmatched submission, and the keys of their decisions.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Folder {
     pub(crate) cases: Vec<Case>,
     pub(crate) filed: Vec<Filed>,
@@ -152,12 +152,10 @@ impl Folder {
                 Some(_) => scored.question() == own.question(),
                 None => scored.id == own.id,
             };
-            return is_same_item && scored.answer == own.answer;
+            return is_same_item && scored.has_same_answer(own);
         };
-        self.cases[origin]
-            .items
-            .get(item)
-            .is_some_and(|origin| scored.is_for(origin) && origin.answer == own.answer)
+        let Some(given) = self.cases[origin].items.get(item) else { return false };
+        scored.is_for(given) && (origin == case || given.has_same_answer(own))
     }
 
     /// Returns the decisions that a row shows in one field, including those that others replace.
