@@ -32,6 +32,8 @@ use files::{MISLISTED, WRONG_ID};
 use steps::{Roster, Sequence};
 
 const STEPS: usize = 14;
+/// Each reaches a case that few sequences do.
+const RARE_SEEDS: [u64; 5] = [1045, 3161, 4930, 7932, 8341];
 
 type Checked = Result<(), String>;
 
@@ -141,7 +143,7 @@ fn run_sequence(mut sequence: Sequence) -> Checked {
 
 #[test]
 fn gradebook_follows_the_model() {
-    for seed in 0..by_tier(15, 60) {
+    for seed in (0..by_tier(15, 60)).chain(RARE_SEEDS) {
         run(seed).unwrap_or_else(|error| panic!("{error}"));
     }
 }

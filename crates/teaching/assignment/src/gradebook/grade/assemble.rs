@@ -352,7 +352,7 @@ impl Assembler<'_> {
 
     fn flag_other_ids(&self, rows: &mut [Row], counted: &[usize]) {
         for (student, &index) in self.class.students.iter().zip(counted) {
-            if let Some(id) = &student.other_id {
+            if let Some(id) = &student.source.other_id {
                 let text = tr!(
                     self.language,
                     "Another file gives this student the ID “{id}”. Add the current roster, and \

@@ -19,6 +19,7 @@ const NAMESAKES_MAX: usize = 32;
 pub(crate) static OTHER_NAME: &Phrase<0> =
     phrase!("The student ID belongs to a student with a different name.");
 
+#[derive(Clone)]
 pub(crate) struct Student {
     /// The student's first row in a table, with the identity merged from all tables.
     pub(crate) source: Source,
@@ -29,8 +30,6 @@ pub(crate) struct Student {
     is_restored: bool,
     /// True if the ID is from a table that does not define the class.
     has_supplement_id: bool,
-    /// A different ID that another version of the roster gives the student.
-    pub(crate) other_id: Option<String>,
 }
 
 #[derive(Clone)]
@@ -52,7 +51,7 @@ impl Match {
 }
 
 /// The students, and the match for each entry.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Class {
     pub(crate) students: Vec<Student>,
     pub(crate) matches: Vec<Match>,
@@ -210,10 +209,12 @@ impl Class {
             id.clone_into(own);
             known.is_restored = entry.is_restored;
             known.has_supplement_id = entry.source.is_supplement;
-            known.other_id = None;
+            known.source.other_id = None;
         } else if !has_same_id && known.has_supplement_id == entry.source.is_supplement {
             // Another kind of table may well have another kind of ID.
-            known.other_id = Some(id.to_owned());
+            known.source.other_id = Some(id.to_owned());
+        } else if entry.source.other_id.is_some() {
+            known.source.other_id.clone_from(&entry.source.other_id);
         }
     }
 
@@ -326,7 +327,6 @@ impl Class {
             entry: index,
             is_restored,
             has_supplement_id: false,
-            other_id: None,
         });
         self.merge(student, &sender);
         student

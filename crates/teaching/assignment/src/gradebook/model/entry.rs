@@ -46,6 +46,9 @@ pub(crate) struct Source {
     /// The name in a Moodle worksheet, which Moodle also gives to the participant's folder.
     #[serde(skip_serializing_if = "crate::is_default")]
     pub(crate) moodle_name: String,
+    /// A different ID that another version of the roster gives the student.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(crate) other_id: Option<String>,
     pub(crate) listing: Listing,
     /// True if another table defines the class, so this row cannot add a student without review.
     #[serde(skip_serializing_if = "crate::is_default")]
