@@ -1,6 +1,7 @@
 //! Operates the gradebook as the page does.
 
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use quorate_assignment::{
@@ -18,6 +19,15 @@ pub(super) type File = (String, String);
 /// The final grade, the comment and the exported ID of each student who has a final grade.
 pub(super) type Results = BTreeMap<usize, [String; 3]>;
 
+type Reading = (Rc<PublishedAssignment>, Vec<Input>, Gradebook);
+
+const READ_MAX: usize = 8;
+
+thread_local! {
+    /// The latest gradebooks that were read. Each step opens the same files several times.
+    static READ: RefCell<VecDeque<Reading>> = RefCell::default();
+}
+
 /// What one browser has stored.
 #[derive(Clone)]
 pub(super) struct Desk {
@@ -33,8 +43,18 @@ impl Desk {
             let role = if name.contains('/') { InputRole::Collected } else { InputRole::Selected };
             text_input(name, text, role)
         });
-        let inputs = files.chain(self.sheets.iter().map(sheet_input)).collect();
-        Gradebook::new(&self.published, inputs, &CATALOG, English).expect("valid items")
+        let inputs = Vec::from_iter(files.chain(self.sheets.iter().map(sheet_input)));
+        READ.with_borrow_mut(|read| {
+            let mut known = read.iter().filter(|(old, ..)| Rc::ptr_eq(old, &self.published));
+            if let Some((.., book)) = known.find(|(_, old, _)| *old == inputs) {
+                return book.clone();
+            }
+            let book = Gradebook::new(&self.published, inputs.clone(), &CATALOG, English);
+            let book = book.expect("valid items");
+            read.truncate(READ_MAX - 1);
+            read.push_front((self.published.clone(), inputs, book.clone()));
+            book
+        })
     }
 
     pub(super) fn open(&mut self) -> Gradebook {

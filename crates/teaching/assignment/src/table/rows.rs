@@ -151,7 +151,9 @@ impl<'a> Parser<'a> {
     }
 
     fn split_at_separator(&self, text: &'a str) -> (&'a str, &'a str) {
-        text.split_at(text.find([self.delimiter, '\n']).unwrap_or(text.len()))
+        // Both are ASCII, so the bytes need no decoding.
+        let end = text.bytes().position(|byte| byte == b'\n' || char::from(byte) == self.delimiter);
+        text.split_at(end.unwrap_or(text.len()))
     }
 
     fn warn(&mut self, warning: TableWarning) {

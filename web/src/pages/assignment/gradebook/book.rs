@@ -1,6 +1,6 @@
 //! Grades the submissions in the background, and saves the teacher's decisions.
 
-use std::cell::{Ref, RefCell};
+use std::cell::{Cell, Ref, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -16,6 +16,7 @@ use yew::{hook, use_effect_with, use_state};
 use super::inputs::{Sources, storage_key, to_input};
 use crate::lab_passes::tests_version;
 use crate::pages::assignment::CATALOG;
+use crate::pages::assignment::needs::builtin_content;
 use crate::pages::assignment::publishing::TimeSlicer;
 use crate::pages::assignment::store::{StorageSlot, notify};
 use crate::platform::browser::{random_seed, remove_from_storage};
@@ -257,6 +258,35 @@ pub(super) fn use_grading(
     (*state).clone()
 }
 
+type Reading = (PublishedAssignment, Sources, Language, Gradebook);
+
+thread_local! {
+    /// The last reading of sources that include a spreadsheet, until it is needed again.
+    static READING: Cell<Option<Reading>> = const { Cell::new(None) };
+}
+
+/// Reads the sources. After an import, both the report and the grader ask for the same ones, and a
+/// large spreadsheet takes seconds.
+pub(super) fn read(
+    published: &PublishedAssignment,
+    sources: &Sources,
+    language: Language,
+) -> Result<Gradebook, Error> {
+    if let Some((known, known_sources, known_language, gradebook)) = READING.take()
+        && (&known, &known_sources, known_language) == (published, sources, language)
+    {
+        return Ok(gradebook);
+    }
+    let inputs = sources.iter().map(to_input).collect();
+    let gradebook = Gradebook::new(published, inputs, &CATALOG, language)?;
+
+    // The report does not wait for the protocols, without which a link can look damaged.
+    if sources.iter().any(|(.., imports_scores)| *imports_scores) && builtin_content().are_met() {
+        READING.set(Some((published.clone(), sources.clone(), language, gradebook.clone())));
+    }
+    Ok(gradebook)
+}
+
 async fn grade(
     published: &PublishedAssignment,
     sources: &Sources,
@@ -264,8 +294,7 @@ async fn grade(
     mut slicer: TimeSlicer,
     set: impl Fn(GradingState),
 ) -> Option<()> {
-    let inputs = sources.iter().map(to_input);
-    let gradebook = Gradebook::new(published, inputs.collect(), &CATALOG, language);
+    let gradebook = read(published, sources, language);
     let mut gradebook = gradebook.map_err(|error| set(GradingState::Failed(error))).ok()?;
     let key = storage_key(&published.student_copy().id);
     let decisions = decisions_slot(&key);

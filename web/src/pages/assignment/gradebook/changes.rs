@@ -4,17 +4,16 @@ use std::rc::Rc;
 
 use quorate_assignment::backup::keys::OLD_DECISIONS;
 use quorate_assignment::{
-    Assignment, ChangeLine, DecisionChange, EditOutcome, Gradebook, PublishedAssignment,
+    Assignment, ChangeLine, DecisionChange, EditOutcome, PublishedAssignment,
 };
 use quorate_core::{Language, tr};
 use yew::{
     ContextProvider, Html, Properties, component, html, use_context, use_memo, use_state_eq,
 };
 
-use super::book::{decisions_slot, load, old_slot};
-use super::inputs::{Source, slot_with_key, to_input};
+use super::book::{decisions_slot, load, old_slot, read};
+use super::inputs::{Source, slot_with_key};
 use super::selection;
-use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::publishing::{PublishingState, use_publishing};
 use crate::pages::assignment::view::{button, warning};
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -135,8 +134,8 @@ fn describe(
     language: Language,
 ) -> Option<Description> {
     let sources = slot_with_key(&props.gradebook).get().unwrap_or_default();
-    let inputs = sources.iter().chain(props.removed.as_deref()).map(to_input).collect();
-    let mut gradebook = Gradebook::new(published, inputs, &CATALOG, language).ok()?;
+    let all = sources.iter().chain(props.removed.as_deref()).cloned().collect();
+    let mut gradebook = read(published, &all, language).ok()?;
     let mut decisions = load(&decisions_slot(&props.gradebook));
     let mut old = load(&old_slot(OLD_DECISIONS, &props.gradebook));
     gradebook.upgrade_decisions(&mut old, &mut decisions, 0);

@@ -12,7 +12,7 @@ use crate::gradebook::model::subject::Target;
 use crate::gradebook::model::time;
 
 /// The entries with the same work, grouped by sender. No decision changes these groups.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Attempts {
     /// The class as the inputs alone describe it.
     pub(crate) class: Class,
@@ -178,9 +178,12 @@ fn in_same_table(left: &Entry, right: &Entry) -> bool {
 /// Returns the orders that the attempt column and the time column establish.
 fn by_columns(left: &Entry, right: &Entry) -> impl Iterator<Item = Ordering> {
     let [one, other] = [&left.source, &right.source];
-    let by_number = one.attempt.zip(other.attempt).map(|(one, other)| one.cmp(&other));
-    let orders = [by_number, time::compare(&one.time, &other.time)];
-    orders.into_iter().flatten().filter(|it| it.is_ne() && in_same_table(left, right))
+    let mut orders = [None, None];
+    if in_same_table(left, right) {
+        let by_number = one.attempt.zip(other.attempt).map(|(one, other)| one.cmp(&other));
+        orders = [by_number, time::compare(&one.time, &other.time)];
+    }
+    orders.into_iter().flatten().filter(|order| order.is_ne())
 }
 
 /// Orders two attempts by time. Returns `None` if there is no reliable evidence.

@@ -25,7 +25,7 @@ use crate::student_copy::{Activity, Task};
 use crate::submission::Answer;
 
 /// What the imported spreadsheets contribute, apart from their entries.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Imports {
     pub(crate) decisions: ImportedDecisions,
     /// The reasons why decisions could not be read. If there are any, no grade is final.
@@ -40,6 +40,7 @@ pub(crate) struct Imports {
 
 /// The scores of a class. Call [`Self::step`] until it returns false. Then run each job in
 /// [`Self::lab_jobs`] and record its result.
+#[derive(Clone)]
 pub struct Gradebook {
     pub(crate) language: Language,
     pub(crate) items: Vec<Task>,

@@ -51,7 +51,7 @@ pub(crate) struct LabTicket {
     baselines: Option<[usize; 2]>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct LabQueue {
     pub(crate) jobs: Vec<LabJob>,
     pub(crate) results: BTreeMap<usize, LabResult>,

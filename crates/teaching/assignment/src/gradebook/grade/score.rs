@@ -23,6 +23,7 @@ use crate::submission::{Answer, Submission};
 use crate::variant::Variant;
 
 /// The automatic result for one item.
+#[derive(Clone)]
 pub(crate) struct ScoredAnswer {
     /// The answer, mapped to the current version of the assignment.
     pub(crate) answer: Answer,
@@ -40,6 +41,7 @@ pub(crate) struct ScoredAnswer {
     pub(crate) lab: Option<LabTicket>,
 }
 
+#[derive(Clone)]
 pub(crate) struct Scorer {
     /// The assignment, including its answer key.
     pub(crate) copy: StudentCopy,

@@ -87,7 +87,7 @@ pub(crate) fn merge_versions(versions: &[&Version]) -> Option<Version> {
 }
 
 /// Every version of each decision in the imported spreadsheets.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct ImportedDecisions {
     pub(crate) versions: BTreeMap<String, Vec<Version>>,
 }
