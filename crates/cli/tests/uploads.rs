@@ -55,6 +55,7 @@ fn regrade_replaces_only_the_grades_of_an_earlier_export() {
         ("new.csv;--overwrite=1002", 0, "20", "Bo Birch 1002: The grade changes from 9 to 20."),
         ("new.csv;--overwrite=all", 0, "20 20", "2 changed"),
         ("new.csv;--overwrite=1003", 2, "", "does not name exactly one student"),
+        ("--exported=export.csv;--overwrite=all", 2, "", "cannot scale the grades"),
         ("new.csv;--exported=new.csv", 2, "", "not an export from Quorate"),
     ] {
         let result = export(&directory, &format!("LINKS;--other-maximum=scale;{arguments}"));

@@ -60,6 +60,10 @@ pub(super) fn export(
             ))
         })?;
     }
+    if matches!(options.other_maximum, Some(ScalingName::Scale)) && !gradebook.knows_lms_maximum() {
+        let error = tr!(language(), "cannot scale the grades: no input has the LMS's maximum");
+        return Err(CliError::new(error).help(tr!(language(), "add a fresh download from the LMS")));
+    }
     if let Some((maximum, choice)) = gradebook.other_maximum().zip(options.other_maximum) {
         gradebook.restore(maximum.choose(match choice {
             ScalingName::Scale => Scaling::Scale,

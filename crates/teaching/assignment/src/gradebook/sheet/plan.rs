@@ -177,6 +177,12 @@ impl Gradebook {
         if shown.is_empty() { seen.unwrap_or_default().to_owned() } else { shown }
     }
 
+    /// True if a download or an earlier choice shows the LMS's maximum.
+    #[must_use]
+    pub fn knows_lms_maximum(&self) -> bool {
+        !self.lms_maximum().is_empty()
+    }
+
     /// Returns both maximums if they differ.
     #[must_use]
     pub fn other_maximum(&self) -> Option<OtherMaximum> {
