@@ -9,6 +9,7 @@ use clap::Args;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, Meta, NodeId, Tick, phrase, text, tr};
 use quorate_lesson::Goal;
+use quorate_player::has_occurred;
 use quorate_scenario::Scenario;
 use quorate_scenario::custom::Host;
 use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
@@ -32,7 +33,6 @@ use crate::{CliError, Status, counts, input, interrupt, style};
 use expect::{Expectation, ExpectedCondition};
 use final_state::RequestCounts;
 use linearizability::LinearizabilityReport;
-use summary::has_occurred;
 
 #[derive(Args)]
 pub(super) struct Options {

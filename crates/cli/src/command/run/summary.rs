@@ -2,9 +2,9 @@
 //! verdict.
 
 use quorate_core::text::format_duration;
-use quorate_core::{Language, Phrase, PropertyKind, phrase, tr};
-use quorate_player::ClusterOutcome;
-use quorate_simulator::{PropertyStatus, Setup, Verdict};
+use quorate_core::{Language, Phrase, phrase, tr};
+use quorate_player::{ClusterOutcome, has_occurred};
+use quorate_simulator::{PropertyStatus, Setup};
 
 use super::{CompletedRun, ExpectedCondition, IneffectiveAction, final_state};
 use crate::Status;
@@ -281,10 +281,4 @@ fn short_reason((index, run): (usize, &CompletedRun)) -> String {
             count = all.len(),
         ),
     }
-}
-
-/// True for a reachability property whose condition has been met.
-pub(super) fn has_occurred(verdict: &Verdict) -> bool {
-    verdict.status == PropertyStatus::Holds
-        && matches!(verdict.property.expectation, PropertyKind::Sometimes)
 }
