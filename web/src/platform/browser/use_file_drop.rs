@@ -52,7 +52,7 @@ pub(crate) fn use_file_drop(on_drop: Callback<Vec<File>>) -> bool {
             let on_drop = latest_callback.borrow().clone();
             on_drop.emit(files);
         }
-        // `boot.js` now repeats a drop that came before the app.
+        // This event makes `boot.js` repeat a drop that came before the app.
         dispatch_window_event("quorate-accepts-files");
         move || {
             LISTENER_COUNT.set(LISTENER_COUNT.get() - 1);
