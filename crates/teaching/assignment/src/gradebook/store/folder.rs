@@ -204,7 +204,7 @@ impl Folder {
             } else if filed.subject.topic != Topic::Override || self.is_about(filed, case) {
                 return false;
             }
-            confirmations.extend(self.field(case, Decision::Total));
+            confirmations.extend(latest(self.field(case, Decision::Total), decisions));
             let rulings = self.field(case, Decision::Ruling).into_iter();
             confirmations.extend(rulings.filter(|ruling| is_acceptance(ruling, decisions)));
             let is_later = |it: &&Filed| it.has_value(decisions) && !filed.replaces(it, decisions);
