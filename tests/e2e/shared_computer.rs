@@ -15,6 +15,11 @@ use crate::storage::{clear_between_visits, clear_from_another_page};
 const STORAGE_1_10_0: &str = include_str!("../released/storage-1.10.0-shared.json");
 /// The file that *Export progress* saved from that storage.
 const PROGRESS_1_10_0: &str = include_str!("../released/progress-1.10.0-shared.txt");
+/// The local storage of release 1.11.0. Ada and then Bo each wrote code and an answer, and left the
+/// course at a step. Bo crashed a node in a draft's run. A teacher then exported grades for Canvas.
+const STORAGE_1_11_0: &str = include_str!("../released/storage-1.11.0.json");
+/// The file that *Export progress* saved from that storage.
+const PROGRESS_1_11_0: &str = include_str!("../released/progress-1.11.0.txt");
 const IDS: [&str; 3] = ["s801", "s802", "s803"];
 
 /// The links of two assignments that share a lab step.
@@ -254,4 +259,39 @@ fn released_backup_of_two_students_opens_whole() {
     let page = open("#/gallery/exercises");
     restore(&page, PROGRESS_1_10_0);
     assert_has_work_from_1_10_0(&page);
+}
+
+/// Checks Bo's work, starting in his assignment, and that the gradebook remembers its export.
+fn assert_has_work_from_1_11_0(page: &Page) {
+    assert_eq!(submitted(page), ["s802", "// Code by Bo", "Answer by Bo"]);
+    go_to(page, "#/editor");
+    page.wait_for_text("C crashes");
+    go_to(page, "#/assignment/grade");
+    page.find("button", "Export for Canvas").click();
+    page.wait_for_text("Nothing to upload.");
+    page.key(Key::Escape);
+}
+
+#[test]
+fn released_storage_keeps_each_students_work_and_the_exported_grades() {
+    let store = format!("if (!localStorage.length) Object.assign(localStorage, {STORAGE_1_11_0})");
+    let page = PageBuilder::new("#/").with_script(&store).open();
+    page.find("link", "Continue the course").click();
+    page.wait_until("Bo's step", "return location.hash === '#/learn/terms?stop=2'");
+    go_to(&page, &links()[0]);
+    enter_as(&page, "s802");
+    assert_has_work_from_1_11_0(&page);
+
+    page.open_tab(&links()[0]);
+    enter_as(&page, "s801");
+    assert_eq!(submitted(&page), ["s801", "// Code by Ada", "Answer by Ada"]);
+}
+
+#[test]
+fn released_backup_keeps_its_students_work_and_the_exported_grades() {
+    let page = open("#/gallery/exercises");
+    restore(&page, PROGRESS_1_11_0);
+    go_to(&page, &links()[0]);
+    wait_for_id(&page, "s802");
+    assert_has_work_from_1_11_0(&page);
 }

@@ -1,7 +1,7 @@
 //! Opens what a release stored and exported at the end of random sequences.
 //!
 //! `tests/released/sequences-VERSION.txt` has one compressed [`Recorded`] per line. To record a
-//! release, run the generator with `SEQUENCES` set to the new file. The test reads it too.
+//! release, run the generator with `SEQUENCES` set to the new file.
 
 use std::rc::Rc;
 
@@ -61,17 +61,28 @@ fn generator_of_released_sequences() {
 }
 
 #[test]
-fn released_sequences_keep_their_correct_grades() {
-    let path = quorate_tests::repository().join("tests/released/sequences-1.10.0.txt");
-    let path = std::env::var_os("SEQUENCES").map_or(path, Into::into);
+fn sequences_of_1_10_keep_their_correct_grades() {
+    check_record("1.10.0", |desk, mut old| {
+        desk.read().upgrade_decisions(&mut old, &mut desk.saved, 0);
+    });
+}
+
+#[test]
+fn sequences_of_1_11_keep_their_correct_grades() {
+    check_record("1.11.0", |desk, decisions| desk.saved = decisions);
+}
+
+/// `restore` gives a desk the decisions that the release stored.
+fn check_record(version: &str, restore: fn(&mut Desk, Decisions)) {
+    let path = quorate_tests::repository().join(format!("tests/released/sequences-{version}.txt"));
     let mut differences = Vec::new();
     for line in std::fs::read_to_string(path).expect("the record").lines() {
         let json = unpack(line, Framing::Zlib, 1 << 24).expect("a compressed line");
-        let (seed, items, files, sheets, mut old, export, expected): Recorded =
+        let (seed, items, files, sheets, decisions, export, expected): Recorded =
             serde_json::from_slice(&json).expect("a sequence");
         let published = Rc::new(publish(&items));
         let mut stored = Desk { published, files, sheets, saved: Decisions::new() };
-        stored.read().upgrade_decisions(&mut old, &mut stored.saved, 0);
+        restore(&mut stored, decisions);
         let exported =
             Desk { files: vec![], sheets: vec![export], saved: Decisions::new(), ..stored.clone() };
         let mut undone = stored.clone();
