@@ -348,8 +348,11 @@ impl Sequence {
     fn copy_sum(&mut self, sheet: &mut Sheet, row: usize, round: &[Decision]) {
         let [Decision { student, act: Act::Score { .. }, .. }] = round else { return };
         let expected = self.course.expected(*student);
+        let is_unambiguous =
+            expected.result == self.course.without_reworded_scores(*student).result;
         if let Some((sum, _)) = expected.result
             && !expected.is_open
+            && is_unambiguous
             && !self.course.has_override(*student)
             && self.dice.below(2) == 0
         {
