@@ -33,7 +33,7 @@ use steps::{Roster, Sequence};
 
 const STEPS: usize = 14;
 /// Each reaches a case that few sequences do.
-const RARE_SEEDS: [u64; 5] = [1045, 3161, 4930, 7932, 26726];
+const RARE_SEEDS: [u64; 6] = [1045, 3161, 4930, 7932, 26726, 72386];
 
 type Checked = Result<(), String>;
 

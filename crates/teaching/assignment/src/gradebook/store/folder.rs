@@ -97,7 +97,9 @@ pub(crate) fn assumed(question: Hash, decisions: &Decisions) -> Option<Seen> {
 /// Returns the decisions that are in force among those for one field.
 pub(crate) fn latest<'a>(mut all: Vec<&'a Filed>, decisions: &Decisions) -> Vec<&'a Filed> {
     all.retain(|filed| !filed.is_withdrawn(decisions));
-    let is_replaced = |filed: &Filed| all.iter().any(|other| other.replaces(filed, decisions));
+    // A decision that may be about a namesake settles nothing for this student.
+    let certain = || all.iter().filter(|other| !other.is_doubtful);
+    let is_replaced = |filed: &Filed| certain().any(|other| other.replaces(filed, decisions));
     all.iter().copied().filter(|filed| !is_replaced(filed)).collect()
 }
 
