@@ -28,6 +28,9 @@ jobs:
             ~/.cargo/registry
             target
           key: checks-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: .ci/run
       - uses: actions/upload-artifact@v6
         if: failure()

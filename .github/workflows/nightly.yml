@@ -123,6 +123,9 @@ jobs:
         part: [lint, native, wasm, browser, models]
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: cargo xtask test --full ${{ matrix.part }}
 
   advisories:
@@ -161,4 +164,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: cargo xtask bench

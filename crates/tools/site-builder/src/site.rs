@@ -70,7 +70,7 @@ impl Site {
 /// Returns the first 16 hexadecimal digits of the SHA-256 hash.
 pub(crate) fn hash<'a>(chunks: impl IntoIterator<Item = &'a [u8]>) -> String {
     let hasher = chunks.into_iter().fold(Sha256::new(), Sha256::chain_update);
-    format!("{:x}", hasher.finalize())[..16].to_owned()
+    hasher.finalize()[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Returns the Subresource Integrity hash of `text`.

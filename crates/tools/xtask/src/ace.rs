@@ -3,8 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use sha2::{Digest, Sha256};
-
 use crate::download;
 use crate::install::NPM;
 use crate::prerequisites;
@@ -61,7 +59,7 @@ fn bundle(
     let script = scripts.collect::<Result<String, _>>()?;
     let styles = read("css/ace.css")?;
     let license = read("LICENSE")?;
-    let checksum = format!("{:x}", Sha256::digest(format!("{script}{styles}{license}")));
+    let checksum = download::sha256(format!("{script}{styles}{license}"));
     if checksum != CHECKSUM {
         return Err(Failure::new(format!(
             "the files of Ace {VERSION} have the checksum {checksum}, but {CHECKSUM} was expected"

@@ -135,7 +135,7 @@ pub(crate) fn install_programs(
         }
     };
     // Each line starts with a hash. Depending on the project, a name, a path or nothing follows.
-    let hash = format!("{:x}", Sha256::digest(fs::read(&archive).map_err(io_error)?));
+    let hash = sha256(fs::read(&archive).map_err(io_error)?);
     if !expected.lines().any(|line| line.starts_with(&hash)) {
         return Err(Failure::new(format!("{url} has the checksum {hash}; expected:\n{expected}")));
     }
@@ -151,6 +151,11 @@ pub(crate) fn install_programs(
         fs::rename(file, bin.join(name)).map_err(io_error)?;
     }
     fs::remove_dir_all(&work_dir).map_err(io_error)
+}
+
+/// Returns the SHA-256 hash of `data` in hexadecimal, as `sha256sum` prints it.
+pub(crate) fn sha256(data: impl AsRef<[u8]>) -> String {
+    Sha256::digest(data).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(all(test, unix))]
@@ -179,7 +184,7 @@ mod tests {
             fs::write(root.join("tool.tar.gz.sha256"), text).expect("the file should be written");
             Checksum::Published(format!("{url}.sha256"))
         };
-        let hash = format!("{:x}", Sha256::digest(fs::read(&archive).expect("tar wrote it")));
+        let hash = sha256(fs::read(&archive).expect("tar wrote it"));
         let other = "0".repeat(64);
         let missing = Checksum::Published(format!("{url}.gone"));
         for checksum in [missing, publish(&format!("{other}\n\n")), Checksum::Pinned("0123")] {

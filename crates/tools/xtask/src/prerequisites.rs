@@ -54,9 +54,9 @@ pub(crate) const NPM: Prerequisite = Prerequisite {
 };
 
 pub(crate) const NODE: Prerequisite = Prerequisite {
-    description: "Node.js 18.3 or later with npm (https://nodejs.org), for the tests. Your \
-        distribution's package may be older",
-    debian_packages: NPM.debian_packages,
+    description: "Node.js 26 or later with npm (https://nodejs.org), for the tests",
+    // Debian's and Ubuntu's packages are older.
+    debian_packages: &[],
     is_present: |repository| {
         let version = repository.program("node").arg("--version").read();
         version.is_ok_and(|version| is_supported_node(&version)) && (NPM.is_present)(repository)
@@ -118,10 +118,9 @@ pub(crate) const MUSL_GCC: Prerequisite = Prerequisite {
 /// The prerequisites of any build of the web app.
 pub(crate) const WEB_BUILD: &[Prerequisite] = &[WASM_TARGET, CURL, TAR];
 
-/// The WebAssembly test runner uses `util.parseArgs`, which Node.js 18.3 added.
 fn is_supported_node(version: &str) -> bool {
     let numbers = version.trim_start_matches('v').split('.').map_while(|it| it.parse::<u32>().ok());
-    numbers.ge([18, 3])
+    numbers.ge([26])
 }
 
 fn runs(repository: &Repository, program: &str) -> bool {
@@ -215,7 +214,7 @@ mod tests {
 
     #[test]
     fn an_old_node_counts_as_missing() {
-        let versions = ["v12.22.6", "v18.2.0", "", "v18.3.0", "v18.19.1", "v22.0.0"];
+        let versions = ["v8.17.0", "v25.9.0", "", "v26.0.0", "v26.15.1", "v100.0.0"];
         assert_eq!(versions.map(is_supported_node), [false, false, false, true, true, true]);
     }
 
@@ -223,10 +222,10 @@ mod tests {
     fn each_missing_prerequisite_is_named_once() -> Result<(), Failure> {
         let absent = |prerequisite| Prerequisite { is_present: |_| false, ..prerequisite };
         let git = Prerequisite { is_present: |_| true, ..GIT };
-        let needed = [absent(NODE), git, absent(BROWSER), absent(NODE)];
+        let needed = [absent(NPM), git, absent(BROWSER), absent(NPM)];
         let missing = find_missing(&Repository::find()?, &needed);
         let text = describe(&missing, &[]);
-        let names = ["Node.js", "CHROMEDRIVER", "Git", "apt-get"];
+        let names = ["nodejs.org", "CHROMEDRIVER", "Git", "apt-get"];
         assert_eq!(names.map(|name| text.matches(name).count()), [1, 1, 0, 0], "{text}");
         let text = |os_release| describe(&missing, &apt_packages(&missing, os_release));
         assert!(text("ID=debian").ends_with("apt-get install chromium chromium-driver nodejs npm"));

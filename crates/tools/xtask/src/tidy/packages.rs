@@ -265,8 +265,10 @@ fn layer_of(path: &str) -> usize {
 #[test]
 fn packages_inherit_workspace_lints() {
     let manifests = files().filter(|file| file.path.ends_with("Cargo.toml"));
+    // `workspace-features` has no code, and needs its own lints to keep its unused dependencies.
+    let exempt = ["Cargo.toml", "crates/tools/workspace-features/Cargo.toml"];
     let violations = manifests.filter(|file| {
-        file.path != "Cargo.toml" && !file.text.contains("[lints]\nworkspace = true")
+        !exempt.contains(&&*file.path) && !file.text.contains("[lints]\nworkspace = true")
     });
     assert_none(violations.map(|file| format!("{}: lacks `[lints] workspace = true`", file.path)));
 }
