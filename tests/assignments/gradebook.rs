@@ -39,7 +39,7 @@ fn link(submission: &Submission) -> String {
 /// Formats each row as `name|status|total`.
 fn summary(book: &Gradebook) -> Vec<String> {
     let rows = book.rows().iter().map(|row| {
-        let total = row.total().map(|it| it.to_string()).unwrap_or_default();
+        let total = row.total().map_or_default(|it| it.to_string());
         format!("{}|{}|{total}", row.name, row.status.label().as_str(Default::default()))
     });
     rows.collect()

@@ -81,7 +81,7 @@ fn a_link_keeps_the_ids_and_commands_that_were_entered() {
     page.find("button", "Share").click();
     let link = page.find("textbox", "Link").property("value").unwrap_or_default();
     drop(page);
-    let fragment = link.split_once('#').map(|it| format!("#{}", it.1)).unwrap_or_default();
+    let fragment = link.split_once('#').map_or_default(|it| format!("#{}", it.1));
     assert_eq!(PageBuilder::new(&fragment).open().state()["digest"], original["digest"]);
 }
 

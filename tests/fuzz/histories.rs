@@ -271,7 +271,7 @@ impl Recipe {
                 serde_json::from_str(&call.to_quorate_format(index, kind))
                     .expect("recipes are valid JSON");
             let cell = |column: &str| {
-                let text = record.get(column).map(ToString::to_string).unwrap_or_default();
+                let text = record.get(column).map_or_default(ToString::to_string);
                 format!("\"{}\"", text.trim_matches('"').replace('"', "\"\""))
             };
             header.split(',').map(cell).collect::<Vec<_>>().join(",")

@@ -24,7 +24,7 @@ fn the_manual_lists_all_incidents() {
             let report = &incident.report;
             let localize = |phrase: &'static Phrase<0>| phrase.as_str(language).to_owned();
             let link = format!("[{} {}]({})", report.system, report.number, report.url);
-            let remark = report.evidence.caveat().map(localize).unwrap_or_default();
+            let remark = report.evidence.caveat().map_or_default(localize);
             let verification = &incident.verification;
             let status =
                 format!("[{}]({})", localize(verification.status.label()), verification.url);

@@ -78,7 +78,7 @@ pub(crate) fn load_run(number: u32) -> Option<(String, String)> {
 
 /// Stores a draft's latest run. The record is a comment, so the stored text is still a script.
 pub(crate) fn save_run(number: u32, script: &str, record: Option<&str>) {
-    let comment = record.map(|record| format!("{RECORD_COMMENT}{record}\n")).unwrap_or_default();
+    let comment = record.map_or_default(|record| format!("{RECORD_COMMENT}{record}\n"));
     write(&run_key(number), Some(&(comment + script)));
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str, lab: Option<
     if path.ends_with(EXTENSION) && protocol.source().is_some()
         || has_checker && Path::new(path).is_file()
     {
-        let lab = lab.map(|step| format!(" --lab {step}")).unwrap_or_default();
+        let lab = lab.map_or_default(|step| format!(" --lab {step}"));
         let file = (link_name(protocol).into_owned(), format!("--code {}{lab}", shell_quote(path)));
         *CODE_FILE.lock().unwrap_or_else(PoisonError::into_inner) = Some(file);
     }

@@ -77,7 +77,7 @@ fn annotate_argument(argument: Arg, is_global: bool) -> Arg {
     if !argument.get_action().takes_values() {
         return argument;
     }
-    let mut help = argument.get_help().map(ToString::to_string).unwrap_or_default();
+    let mut help = argument.get_help().map_or_default(ToString::to_string);
     let values = argument.get_possible_values();
     let values = values.iter().map(|value| value.get_name().to_owned());
     let defaults = argument.get_default_values().iter();

@@ -125,7 +125,7 @@ impl Course {
 
     fn word<T: Ord + Clone>(&self, earlier: Option<&Word<T>>, value: T) -> Word<T> {
         let concurrent = earlier.filter(|word| word.time == self.time);
-        let mut values = concurrent.map(|word| word.values.clone()).unwrap_or_default();
+        let mut values = concurrent.map_or_default(|word| word.values.clone());
         values.insert(value);
         Word { values, time: self.time, seen: self.questions.clone() }
     }

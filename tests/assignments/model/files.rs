@@ -89,7 +89,7 @@ pub(super) fn worksheet(course: &Course, links: &[String], hour: usize, server: 
 }
 
 fn grade(record: &Record) -> String {
-    record.grade.map(|grade| grade.to_string()).unwrap_or_default()
+    record.grade.map_or_default(|grade| grade.to_string())
 }
 
 pub(super) fn canvas_gradebook(server: &Server) -> File {

@@ -9,7 +9,7 @@ use crate::platform::browser::work_storage;
 /// Returns one line for each document.
 pub(super) fn export() -> String {
     let lines = work_storage::read_all(is_document).into_iter().map(|(key, text)| {
-        let json = JSON::stringify(&text.into()).map(String::from).unwrap_or_default();
+        let json = JSON::stringify(&text.into()).map_or_default(String::from);
         format!("{key}\t{json}\n")
     });
     lines.collect()

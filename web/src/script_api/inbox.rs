@@ -105,7 +105,7 @@ fn needs(command: &Command, session: &SessionHandle) -> Needs {
                 return protocols;
             }
             // The command itself reports invalid text.
-            decode(text, &[]).map(|it| codec_for(&it.scenario)).unwrap_or_default()
+            decode(text, &[]).map_or_default(|it| codec_for(&it.scenario))
         }
         _ => Needs::default(),
     }

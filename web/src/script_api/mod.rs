@@ -376,7 +376,7 @@ fn answer(page: &ApiContext, data: JsValue, reply: impl FnOnce(Object) + 'static
 
 /// Builds the error for a malformed message. The error describes the expected format.
 fn malformed_message_error(data: &JsValue) -> CommandError {
-    let excerpt = JSON::stringify(data).map(String::from).unwrap_or_default();
+    let excerpt = JSON::stringify(data).map_or_default(String::from);
     let excerpt: String = excerpt.chars().take(QUOTED_CHARACTERS_MAX).collect();
     let text =
         format!("`v` and `t` must be numbers, and `type`, `s` and `what` strings; found {excerpt}");
@@ -392,7 +392,7 @@ fn js_error(error: CommandError) -> JsValue {
 
 /// The message of a JavaScript error.
 fn error_message(error: &JsValue) -> String {
-    error.dyn_ref::<Error>().map(|error| error.message().into()).unwrap_or_default()
+    error.dyn_ref::<Error>().map_or_default(|error| error.message().into())
 }
 
 /// Builds the `ready` message, which includes the version and the protocol IDs.

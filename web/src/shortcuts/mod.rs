@@ -39,7 +39,7 @@ pub(crate) trait Shortcut: Copy + PartialEq + 'static {
     /// The label of the action's first key.
     fn label(self) -> String {
         let binding = Self::BINDINGS.iter().find(|(_, action)| *action == self);
-        binding.map(|(key, _)| key.label()).unwrap_or_default()
+        binding.map_or_default(|(key, _)| key.label())
     }
 
     /// The tooltip for a button with the same effect.

@@ -38,7 +38,7 @@ pub(crate) fn timed_event_text(event: &Event, meta: &'static Meta, language: Lan
 }
 
 fn plain_description(event: &Event, meta: &'static Meta, language: Language) -> String {
-    let location = event.location.map(|location| location.to_string()).unwrap_or_default();
+    let location = event.location.map_or_default(|location| location.to_string());
     let description = describe_event(event, meta, language);
     let has_subject = !location.is_empty() && !matches!(event.kind, EventKind::Action(_));
     if has_subject { format!("{location} {description}") } else { description }

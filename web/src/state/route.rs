@@ -294,7 +294,7 @@ fn page_query(page: Page, query: &str) -> String {
         Page::Course | Page::Editor | Page::Labs => String::new(),
         _ if page.is_in_gallery() => {
             let parameter = pairs(query).find(|(name, _)| GALLERY_PARAMETERS.contains(name));
-            parameter.map(|(name, value)| format!("{name}={value}")).unwrap_or_default()
+            parameter.map_or_default(|(name, value)| format!("{name}={value}"))
         }
         _ => query.to_owned(),
     }

@@ -22,14 +22,13 @@ const SYNONYMS: [(&str, &str); 7] = [
 
 /// Converts an argument parsing error for `command` into a [`CliError`].
 pub(super) fn convert(error: &clap::Error, command: &Command) -> CliError {
-    let detail = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let detail = |kind| error.get(kind).map_or_default(ToString::to_string);
     let (argument, value) = (detail(ContextKind::InvalidArg), detail(ContextKind::InvalidValue));
     let name = argument_name(&argument);
     let definition =
         command.get_arguments().find(|definition| argument_name(&definition.to_string()) == name);
-    let describe_valid_values = |value| {
-        definition.map(|definition| describe_valid_values(definition, value)).unwrap_or_default()
-    };
+    let describe_valid_values =
+        |value| definition.map_or_default(|definition| describe_valid_values(definition, value));
     let see_help = tr!(
         language(),
         "run “{command} --help” for usage and examples",
@@ -135,7 +134,7 @@ fn describe_valid_values(argument: &Arg, value: &str) -> String {
     let values = argument.get_possible_values();
     let values: Vec<&str> = values.iter().map(clap::builder::PossibleValue::get_name).collect();
     if values.is_empty() {
-        argument.get_help().map(ToString::to_string).unwrap_or_default()
+        argument.get_help().map_or_default(ToString::to_string)
     } else {
         let protocol = quorate_catalog::protocol_of_system(value).filter(|id| values.contains(id));
         suggest(protocol.unwrap_or(value), &values, language())

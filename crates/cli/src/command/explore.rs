@@ -499,9 +499,9 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
         },
         not_checked: ByProperty(not_checked.collect()),
         not_applicable: ByProperty::not_applicable(statuses()),
-        warnings: scenario
-            .map(|scenario| CodeWarnings::new(scenario.setup.protocol, Host::ModelChecker))
-            .unwrap_or_default(),
+        warnings: scenario.map_or_default(|scenario| {
+            CodeWarnings::new(scenario.setup.protocol, Host::ModelChecker)
+        }),
         bounds: ByProperty(scope.bounds.iter().map(|(item, value)| (item.id, *value)).collect()),
         unmodeled: scope.unmodeled.iter().map(|item| item.id).collect(),
     }
@@ -751,8 +751,7 @@ fn describe(transition: &Move, meta: &Meta, language: Language) -> String {
                 .admin_commands
                 .get(usize::from(admin_command.kind))
                 .map(|it| it.label.as_str(language));
-            let subject =
-                admin_command.subject.map(|subject| format!(" {subject}")).unwrap_or_default();
+            let subject = admin_command.subject.map_or_default(|subject| format!(" {subject}"));
             format!(
                 "{node}  {}{}{subject}",
                 tr!(language, "admin command: "),

@@ -266,8 +266,7 @@ fn print(
         return;
     };
     let link = report.link.as_deref();
-    let explanation =
-        link.map(|link| Explanation::from_link(link, property, language)).unwrap_or_default();
+    let explanation = link.map_or_default(|link| Explanation::from_link(link, property, language));
     Finding { property, context: vec![format_duration(time)], explanation }.print(globals, out);
     for (index, scheduled) in trial.actions.iter().enumerate() {
         let start = if index == 0 {

@@ -138,9 +138,8 @@ fn describe_merge_error(
     reports: &[SweepReport],
     locations: &[String],
 ) -> CliError {
-    let seeds =
-        |index: usize| reports.get(index).map(|it| list_seeds(&it.covers)).unwrap_or_default();
-    let sweep = |index: usize| reports.get(index).map(SweepReport::describe).unwrap_or_default();
+    let seeds = |index: usize| reports.get(index).map_or_default(|it| list_seeds(&it.covers));
+    let sweep = |index: usize| reports.get(index).map_or_default(SweepReport::describe);
     let (index, error, help) = match error {
         MergeError::DifferentSweep(index) => (
             index,

@@ -136,7 +136,7 @@ fn load(name: &str, globals: &GlobalOptions) -> Result<(Lesson, Scenario), CliEr
         let assignment = LIBRARY.resolve_assignment(&scenario, language);
         let content = assignment.map_err(|error| to_error(error.render(language)))?.lesson;
         // The web app plays a lesson beyond `end`, as far as its last step.
-        let last = content.steps.last().map(|step| step.at).unwrap_or_default();
+        let last = content.steps.last().map_or_default(|step| step.at);
         scenario.end = Some(scenario.end.unwrap_or(LessonPlayer::DEFAULT_END).max(last));
         (content, scenario)
     } else {

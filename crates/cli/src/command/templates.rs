@@ -48,7 +48,7 @@ pub(super) fn templates(
         )
     })?;
     let language = globals.language;
-    let lesson = || template.scenario(language).as_ref().map(readable_script).unwrap_or_default();
+    let lesson = || template.scenario(language).as_ref().map_or_default(readable_script);
     if globals.json {
         let mut object = template_json(template, language);
         object["source"] = template.source(language).into();

@@ -50,7 +50,7 @@ impl ItfWriter {
             |process: &Process| integer(process.node.summary().map_or(0, |summary| summary.epoch));
         let delivered = event.delivered.iter().map(|delivery| {
             json!({
-                "node": event.location.map(|location| location.to_string()).unwrap_or_default(),
+                "node": event.location.map_or_default(|location| location.to_string()),
                 "slot": integer(delivery.slot),
                 "epoch": integer(delivery.epoch),
                 "command": command(&delivery.content),

@@ -104,7 +104,7 @@ impl SweepReport {
             seconds: None,
             violations: Vec::new(),
             setup: link(&Scenario::new(Setup { seed: 1, ..plan.setup })),
-            faults: faults.map(|(name, _)| (*name).to_owned()).unwrap_or_default(),
+            faults: faults.map_or_default(|(name, _)| (*name).to_owned()),
             varied: Vec::new(),
             covers: Vec::new(),
             unfinished: 0,

@@ -44,7 +44,7 @@ impl Explanation {
         let outcome =
             drive(&decoded.scenario, Detail::Off, &mut |_, _| true, &interrupt::is_requested);
         let verdict = outcome.world.verdicts().iter().find(|it| it.property.id == property);
-        verdict.map(|verdict| Self::from_verdict(verdict, language)).unwrap_or_default()
+        verdict.map_or_default(|verdict| Self::from_verdict(verdict, language))
     }
 }
 

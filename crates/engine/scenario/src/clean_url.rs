@@ -78,7 +78,7 @@ fn first_character(text: &str) -> Option<(char, usize)> {
     let first = text.chars().next()?;
     let escaped = [3, 6, 9, 12].into_iter().filter(|_| first == '%').find_map(|length| {
         let decoded = percent_decode_str(text.get(..length)?).decode_utf8().ok()?;
-        Some((decoded.chars().next()?, length)).filter(|_| 3 * decoded.len() == length)
+        (3 * decoded.len() == length).then_some((decoded.chars().next()?, length))
     });
     Some(escaped.unwrap_or((first, first.len_utf8())))
 }

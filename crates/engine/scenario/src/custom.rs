@@ -113,7 +113,7 @@ pub fn set_resolver(resolver: Resolver) {
 }
 
 pub(crate) fn resolvable_ids() -> Vec<&'static str> {
-    RESOLVER.get().map(|resolver| (resolver.ids)()).unwrap_or_default()
+    RESOLVER.get().map_or_default(|resolver| (resolver.ids)())
 }
 
 /// Looks up a protocol in `protocols`, or else with the [`Resolver`].

@@ -124,6 +124,7 @@ impl Totem {
         match &self.phase {
             // The Join lists this processor as failed. Its sender will form a separate ring, and
             // the two rings will merge later.
+            #[expect(clippy::needless_bool, reason = "a bug has a block of its own")]
             Phase::Operational if failed.contains(cx.me) => {
                 if cx.bug(bugs::ACCEPTS_JOIN_MARKING_IT_FAILED) {
                     return true;

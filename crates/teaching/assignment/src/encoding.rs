@@ -55,8 +55,7 @@ pub fn decode_text(bytes: &[u8]) -> Option<DecodedText> {
     }
     // Replacing invalid bytes could make two values in a history equal.
     let (text, encoding, has_errors) = guess(bytes).decode(bytes);
-    DecodedText::new(&text, Some(encoding.name()).filter(|_| encoding != UTF_8))
-        .filter(|_| !has_errors)
+    DecodedText::new(&text, (encoding != UTF_8).then_some(encoding.name())).filter(|_| !has_errors)
 }
 
 /// Decodes the names of files. One name is too short for a guess, so they are guessed together.

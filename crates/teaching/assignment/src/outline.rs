@@ -205,7 +205,7 @@ pub(crate) fn map_answers(
             answer,
             is_certain,
             has_changed,
-            unseen_choices: old.map(|old| new.choices_not_in(old)).unwrap_or_default(),
+            unseen_choices: old.map_or_default(|old| new.choices_not_in(old)),
         }
     });
     items.collect()

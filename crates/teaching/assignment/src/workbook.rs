@@ -46,7 +46,7 @@ pub fn read_workbook(bytes: &[u8]) -> Result<FileContent> {
     if sheets.len() > 1 {
         return Ok(FileContent::Sheets(sheets));
     }
-    Ok(FileContent::Rows(sheets.pop().map(|(_, rows)| rows).unwrap_or_default()))
+    Ok(FileContent::Rows(sheets.pop().map_or_default(|(_, rows)| rows)))
 }
 
 /// Checks the decompressed size against the limit. The sizes in the ZIP headers cannot be trusted,
@@ -75,7 +75,7 @@ fn read_rows(
     // Excel stores the fragment of a URL, and thus the whole submission, as the location.
     let targets =
         hyperlinks.into_iter().filter_map(|Hyperlink { range, target, location, .. }| {
-            Some((range, target? + &location.map(|it| format!("#{it}")).unwrap_or_default()))
+            Some((range, target? + &location.map_or_default(|it| format!("#{it}"))))
         });
     let mut targets: Vec<_> = targets.collect();
     let mut reader = workbook.worksheet_cells_reader(name).map_err(invalid_workbook_error)?;

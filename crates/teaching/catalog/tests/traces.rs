@@ -13,7 +13,7 @@ fn scenario(script: &str) -> Scenario {
 fn last_line(script: &str, rule: &str) -> String {
     let (_, record) = play_and_record(&scenario(script));
     let fired = record.events.iter().flat_map(|event| &event.rules).rfind(|it| it.rule.id == rule);
-    fired.map(|it| it.text.render(English)).unwrap_or_default()
+    fired.map_or_default(|it| it.text.render(English))
 }
 
 #[test]

@@ -189,7 +189,7 @@ impl Lesson {
     /// Returns the contents of the picture for the step at this index.
     #[must_use]
     pub fn staging(&self, index: usize) -> Staging {
-        self.step(index).map(|step| step.staging).unwrap_or_default()
+        self.step(index).map_or_default(|step| step.staging)
     }
 
     /// Like [`Self::staging`], with the messages that the previous step drew at its time.

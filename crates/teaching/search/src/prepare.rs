@@ -141,7 +141,7 @@ impl Writer {
             protocols.join(" "),
             importance.to_string(),
             heading_count.to_string(),
-            lesson.map(|lesson| lesson.name()).unwrap_or_default(),
+            lesson.map_or_default(|lesson| lesson.name()),
         ];
         let excerpts = match lesson {
             Some(lesson) => {

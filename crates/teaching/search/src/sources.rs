@@ -212,7 +212,7 @@ fn answer(entry: &FaqEntry, language: Language) -> Document {
 }
 
 fn sections(subject: Entry, language: Language) -> impl Iterator<Item = Document> {
-    let sections = Reference::find(subject.id).map(|it| it.sections).unwrap_or_default();
+    let sections = Reference::find(subject.id).map_or_default(|it| it.sections);
     sections.iter().map(move |section| {
         let link = format!("#/gallery/protocol/{}/section/{}", subject.id, section.id);
         let context = [subject.title().as_str(language), tr!(language, "Reference")].join(" · ");

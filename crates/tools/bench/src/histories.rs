@@ -53,7 +53,7 @@ pub fn recording_with_faults(seconds: u64) -> ClientHistory {
             let call = Call { process, invoked, returned: None, input, output: None };
             if invoked / SECOND % 4 == 3 && random.chance(33) {
                 let effect = invoked + random.between(1, 2 * SECOND);
-                calls.push((Some(effect).filter(|_| random.chance(50)), call));
+                calls.push((random.chance(50).then_some(effect), call));
                 invoked += 500 * MILLISECOND;
             } else {
                 let effect = invoked + random.between(1, 20 * MILLISECOND);

@@ -16,7 +16,7 @@ fn texts(shape: &Shape) -> Vec<&str> {
 }
 
 fn id(shape: &Shape) -> String {
-    shape.attribute("data-element").map(ToString::to_string).unwrap_or_default()
+    shape.attribute("data-element").map_or_default(ToString::to_string)
 }
 
 fn node(name: &str) -> Option<NodeId> {

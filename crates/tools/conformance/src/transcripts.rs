@@ -216,7 +216,7 @@ fn state(world: &World, node: NodeId) -> State {
     for row in &view.cell_rows {
         for cell in &row.cells {
             let label = format!("{}[{}]", row.title.as_str(ENGLISH), cell.position.label());
-            let epoch = row.epoch.map(|_| format!(" @{}", cell.epoch)).unwrap_or_default();
+            let epoch = row.epoch.map_or_default(|_| format!(" @{}", cell.epoch));
             let committed = if cell.committed { " ✓" } else { "" };
             state.push((label, format!("{}{epoch}{committed}", render(&cell.value))));
         }

@@ -211,7 +211,7 @@ fn exercise(content: &Content, id: &str) -> Result<String> {
         title.phrase(),
         task.phrase(),
         statements.join(" ~ "),
-        goal.as_ref().map(Goal::rules).unwrap_or_default(),
+        goal.as_ref().map_or_default(Goal::rules),
         annotation_slice(&texts),
         common_question.map(|it| it.0),
     ))

@@ -91,7 +91,7 @@ fn repeat_command() -> String {
     let assignment = |name| Some(format!("{name}={} ", env::var(name).ok()?));
     let variables: String =
         [FULL, SEED, OFFSET, "PROPTEST_RNG_SEED"].into_iter().filter_map(assignment).collect();
-    let package = env::var("CARGO_PKG_NAME").map(|name| format!(" -p {name}")).unwrap_or_default();
+    let package = env::var("CARGO_PKG_NAME").map_or_default(|name| format!(" -p {name}"));
     // The test harness names each thread after its test.
     format!("{variables}cargo test{package} {}", thread::current().name().unwrap_or_default())
 }

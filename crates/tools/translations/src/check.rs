@@ -33,7 +33,7 @@ pub(crate) fn problems(
     };
     let sources: BTreeSet<&Source> = messages.keys().chain(entries.keys()).collect();
     let describe = |source: &Source| {
-        let context = source.context.as_ref().map(|it| format!(" as {it}")).unwrap_or_default();
+        let context = source.context.as_ref().map_or_default(|it| format!(" as {it}"));
         Some(format!("{}: {:?}{context}", problem(source)?, source.english))
     };
     sources.into_iter().filter_map(describe).collect()

@@ -51,7 +51,7 @@ pub(crate) fn update(mut old: Catalog, messages: &Messages) -> Catalog {
         if source.is_template() && source.plural.as_ref().unwrap_or(&source.english).contains('{') {
             flags.add_flag(FORMAT_FLAG);
         }
-        let mut forms = previous.map(forms).unwrap_or_default();
+        let mut forms = previous.map_or_default(forms);
         let mut entry;
         if let Some(plural) = &source.plural {
             forms.resize(new.metadata.plural_rules.nplurals, String::new());

@@ -51,7 +51,7 @@ impl Selection {
             Tier::Ci => " --ci",
             Tier::Full => " --full",
         };
-        let part = self.part.map(|part| format!(" {}", part.name())).unwrap_or_default();
+        let part = self.part.map_or_default(|part| format!(" {}", part.name()));
         format!("cargo xtask test{option}{part}")
     }
 }

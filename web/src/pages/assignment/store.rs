@@ -53,7 +53,7 @@ impl Storable for Progress {
 impl<T: Clone + Serialize + DeserializeOwned + 'static> Storable for Vec<T> {
     fn encode(&self) -> String {
         let value = serde_wasm_bindgen::to_value(self).ok();
-        value.and_then(|it| JSON::stringify(&it).ok()).map(String::from).unwrap_or_default()
+        value.and_then(|it| JSON::stringify(&it).ok()).map_or_default(String::from)
     }
 
     fn decode(text: &str) -> Option<Self> {

@@ -81,7 +81,7 @@ impl Entry {
                 ActivityKind::Exercise => (tr!(language, "Exercise"), Some(Icon::Flag)),
                 ActivityKind::LabStep => (tr!(language, "Lab"), Some(Icon::Terminal)),
             };
-            let href = place.at(activity.name).map(Place::fragment).unwrap_or_default();
+            let href = place.at(activity.name).map_or_default(Place::fragment);
             let is_complete = completed.contains(&activity.name);
             entries.push(Self { href, title, symbol, is_complete, chapter_id: None });
             if activity.kind == ActivityKind::LabStep {

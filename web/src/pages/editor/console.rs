@@ -96,7 +96,7 @@ fn node_select(
     for index in 0..node_count {
         options.push((index.to_string(), NodeId::new(index).to_string()));
     }
-    let value = chosen.map(|node| node.index().to_string()).unwrap_or_default();
+    let value = chosen.map_or_default(|node| node.index().to_string());
     let onchange = choose.to_callback().reform(|index: String| index.parse().ok().map(NodeId::new));
     html! { <Select label={tr!(sim, "Show output from")} {options} {value} {onchange} /> }
 }

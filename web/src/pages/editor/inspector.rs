@@ -119,7 +119,7 @@ fn NodeInspector() -> Html {
     let (fields, timers) = sim.session.read(|session| {
         let (world, index) = (session.world(), node.index());
         let timers = world.hosts().get(index).map(|host| host.timers().copied().collect());
-        (world.processes().get(index).map(state).unwrap_or_default(), timers.unwrap_or_default())
+        (world.processes().get(index).map_or_default(state), timers.unwrap_or_default())
     });
     let section = |durable: bool, name, description| {
         let fields = fields.iter().filter(|field| field.durable == durable);

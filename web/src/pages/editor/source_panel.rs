@@ -97,7 +97,7 @@ pub(crate) fn SourcePanel() -> Html {
     });
     let Some(sources) = sources else { return Html::default() };
 
-    let marks = trace.as_ref().map(|trace| trace.marks(&sim)).unwrap_or_default();
+    let marks = trace.as_ref().map_or_default(|trace| trace.marks(&sim));
     let [marks, drawing_marks] = sources.place(marks);
     let error = trace.as_ref().and_then(|trace| trace.error.as_ref());
     html! {

@@ -37,7 +37,7 @@ pub(super) struct NodeState {
 impl NodeState {
     fn new(process: &Process, event: Option<&Event>) -> Self {
         let last_call = execution(process).filter(|_| process.status != Status::Crashed);
-        let lines = last_call.map(|call| call.lines).unwrap_or_default();
+        let lines = last_call.map_or_default(|call| call.lines);
         Self { event: event.cloned(), status: process.status, fields: state(process), lines }
     }
 

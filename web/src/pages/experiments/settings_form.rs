@@ -51,7 +51,7 @@ fn field(
 ) -> Html {
     let language = app.language();
     let label = setting.label.as_str(language);
-    let value = values.get(setting.id).map(SettingValue::format).unwrap_or_default();
+    let value = values.get(setting.id).map_or_default(SettingValue::format);
     let onchange = set_in_url(app, experiment, setting.id, values);
     match &setting.domain {
         Domain::Number(range, _) => html! {

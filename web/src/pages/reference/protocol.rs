@@ -127,7 +127,7 @@ fn reference_sections(protocol: &dyn AnyProtocol, language: Language) -> Vec<Pag
             </>
         },
     };
-    let sections = Reference::find(meta.id).map(|it| it.sections).unwrap_or_default();
+    let sections = Reference::find(meta.id).map_or_default(|it| it.sections);
     let mut page_sections: Vec<PageSection> = sections.iter().map(text).collect();
     let listing = PageSection {
         id: "pseudocode",

@@ -49,12 +49,12 @@ pub(crate) fn SearchPage() -> Html {
     // The previous results stay until the next ones are complete.
     let shown_list = use_mut_ref(|| None);
     if has_files || is_blank {
-        let hits = results.as_ref().map(|results| &*results.hits).unwrap_or_default();
+        let hits = results.as_ref().map_or_default(|results| &*results.hits);
         shown_list.replace(result_list(hits, language));
     }
     let list = shown_list.borrow().clone();
 
-    let unknown = results.as_ref().map(|results| &*results.unknown_words).unwrap_or_default();
+    let unknown = results.as_ref().map_or_default(|results| &*results.unknown_words);
     let words = unknown.join(tr!(language, ", "));
     html! {
         <main class="gallery" id="gallery">

@@ -62,7 +62,7 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
         // build.
         document_element().set_attribute("data-page", "home").ok()?;
     } else {
-        let logo = markup.map(|markup| markup.logo.outer_html()).unwrap_or_default();
+        let logo = markup.map_or_default(|markup| markup.logo.outer_html());
         body().set_inner_html(&layout(&app, &session, &logo));
     }
     let renderer = draw_cluster(&app, &session)?;

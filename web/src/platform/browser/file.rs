@@ -45,7 +45,7 @@ pub(crate) const IMPORT_BYTES_MAX: usize = 8 << 20;
 pub(crate) async fn read_prefix(file: &File, count: i32) -> Vec<u8> {
     let Ok(start) = file.slice_with_i32_and_i32(0, count) else { return Vec::new() };
     let buffer = JsFuture::from(start.array_buffer()).await;
-    buffer.map(|buffer| Uint8Array::new(&buffer).to_vec()).unwrap_or_default()
+    buffer.map_or_default(|buffer| Uint8Array::new(&buffer).to_vec())
 }
 
 /// Reads a file of at most `bytes_max` bytes.

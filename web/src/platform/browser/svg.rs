@@ -61,7 +61,7 @@ impl ShapeElement {
         if let (None, Some(id)) = (old_shape, shape.id()) {
             self.set("id", &format!("{}{id}", self.id_prefix));
         }
-        for (name, _) in old_shape.map(Shape::attributes).unwrap_or_default() {
+        for (name, _) in old_shape.map_or_default(Shape::attributes) {
             if shape.attribute(name).is_none() {
                 let _ = self.element.remove_attribute(name);
             }

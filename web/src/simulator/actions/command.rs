@@ -288,7 +288,7 @@ fn argument_fields(
         let is_invalid = !input.parse(value.trim()).is_some_and(|it| range.contains(&it));
         let digits = input.format(*range.start()).len().max(input.format(*range.end()).len());
         let oninput = onchange.reform(|event: InputEvent| {
-            event.target_dyn_into::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default()
+            event.target_dyn_into::<HtmlInputElement>().map_or_default(|it| it.value())
         });
         html! {
             <label>

@@ -27,10 +27,10 @@ pub(crate) fn NoticeBar() -> Html {
     let reason = sim.session.sessions().find_map(|session| session.read(Session::stall_reason));
     html! {
         <div class="notices">
-            { seek.map(|seek| seek_progress(&sim, seek)).unwrap_or_default() }
+            { seek.map_or_default(|seek| seek_progress(&sim, seek)) }
             <div role="status">
                 { undo_hint }
-                { reason.map(|reason| suspension_notice(&sim, reason)).unwrap_or_default() }
+                { reason.map_or_default(|reason| suspension_notice(&sim, reason)) }
                 if let Some(notice) = &sim.app.notice {
                     { notice_banner(&sim, notice) }
                 }

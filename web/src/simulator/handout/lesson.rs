@@ -210,7 +210,7 @@ fn figures(
         language: sim.language(),
         staging: lesson.staging(step.index),
         shows_commands: lesson.shows_commands(),
-        highlights: text.map(|it| &it.highlights[..]).unwrap_or_default(),
+        highlights: text.map_or_default(|it| &it.highlights[..]),
         ..LessonPictureOptions::default()
     };
     let figures = sim.sides().zip(storyboard.timelines()).map(|(sim, run)| {

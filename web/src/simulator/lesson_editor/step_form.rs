@@ -127,7 +127,7 @@ fn options(
                 oninput={edit(step, onchange, |it, text: String| it.watch = text.into())} />
             if step.when.is_empty() {
                 <SelectField label={tr!(sim, "Highlight")} {options} onchange={set_highlight}
-                    value={step.highlighted_node.map(|it| it.to_string()).unwrap_or_default()} />
+                    value={step.highlighted_node.map_or_default(|it| it.to_string())} />
             } else {
                 <p class="faint">{ tr!(sim, "Pauses at: ") }<code>{ &step.when }</code></p>
             }

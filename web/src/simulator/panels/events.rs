@@ -206,7 +206,7 @@ fn row(sim: &SimulatorContext, entry: &Entry) -> Html {
     let selection = Selection::Event(entry.number);
     let selected = (sim.app.run.selection == selection).then_some("is-chosen");
     let future = entry.is_future.then_some("is-future");
-    let location = entry.location.map(|location| location.to_string()).unwrap_or_default();
+    let location = entry.location.map_or_default(|location| location.to_string());
     let seek_label = format!("{}: {}", tr!(sim, "Go to event"), entry.number);
     html! {
         <li key={entry.number} class={classes!("event", entry.class, selected, future)}>

@@ -47,7 +47,7 @@ pub(super) fn print(
 
 fn explain(failure: &Failure, history: &ParsedHistory, language: Language, out: &mut Out) {
     let key = Some(failure.key()).filter(|key| !key.is_empty());
-    let heading = key.map(|key| tr!(language, "Key {key}: ")).unwrap_or_default();
+    let heading = key.map_or_default(|key| tr!(language, "Key {key}: "));
     paragraph(style::HEADING, &(heading + failure.summary(history, language).as_str()), out);
     if let Some(conflict) = failure.conflict_message(history, language) {
         paragraph(style::PLAIN, &conflict, out);

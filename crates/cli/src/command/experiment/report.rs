@@ -96,7 +96,7 @@ fn print_table(columns: &[Column], rows: &[Row], language: Language, out: &mut O
 
         let published_text = |&index: &usize| {
             let published = comparison(columns, first, index, Origin::Published);
-            published.map(|column| text(row, column)).unwrap_or_default()
+            published.map_or_default(|column| text(row, column))
         };
         let mut published: Vec<String> = visible.iter().map(published_text).collect();
         if published.iter().any(|cell| !cell.is_empty()) {

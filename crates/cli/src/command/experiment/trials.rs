@@ -87,7 +87,7 @@ fn run_case(
         }
         worker();
     });
-    let mut samples = done.into_inner().map(|(samples, _)| samples).unwrap_or_default();
+    let mut samples = done.into_inner().map_or_default(|(samples, _)| samples);
     samples.sort_by_key(|(index, _)| *index);
     let in_order = (0..).zip(samples).take_while(|(position, (index, _))| position == index);
     in_order.map(|(_, (_, sample))| sample).collect()

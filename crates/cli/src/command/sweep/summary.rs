@@ -43,7 +43,7 @@ pub(in crate::command) fn print(
         for Violation { seed, time, link, is_shortened, .. } in &violations {
             let seed = format!("{} {seed}", tr!(globals.language, "seed"));
             let explain = |link| Explanation::from_link(link, property, globals.language);
-            let explanation = link.as_deref().map(explain).unwrap_or_default();
+            let explanation = link.as_deref().map_or_default(explain);
             Finding { property, context: vec![format_duration(*time), seed], explanation }
                 .print(globals, out);
             print_optional_replay(link.as_deref(), *is_shortened, globals, out);

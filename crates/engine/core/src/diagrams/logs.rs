@@ -167,7 +167,7 @@ pub fn log_panel(
     let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
         let position = positions[column];
         let former = deleted[node.index()].iter().find(|entry| entry.position == position);
-        logs.tile(node, position).former(former.map(|entry| logs.name(entry)).unwrap_or_default())
+        logs.tile(node, position).former(former.map_or_default(|entry| logs.name(entry)))
     });
 
     matrix.is_sequence = true;

@@ -206,7 +206,7 @@ pub(crate) fn has_log(view: &NodeView) -> bool {
 
 /// Adds a placeholder for each eligible node that has no cell yet, so that positions stay fixed.
 fn with_gaps(cells: &[Cell], meter: Option<&Meter>, nodes: usize) -> Vec<Cell> {
-    let eligible = meter.map(|meter| meter.eligible.as_slice()).unwrap_or_default();
+    let eligible = meter.map_or_default(|meter| meter.eligible.as_slice());
     let all_nodes = (0..nodes).map(|index| NodeId::new(index as u16));
     let senders = all_nodes.filter(|node| eligible.is_empty() || eligible.contains(node));
     let has_cell = |position: Position| cells.iter().any(|cell| cell.position == position);

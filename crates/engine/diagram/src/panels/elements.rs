@@ -96,7 +96,7 @@ impl Canvas<'_> {
     /// Draws a tile. `context` says what the tile refers to, for the text alternative.
     pub(super) fn tile(&mut self, id: &str, context: &str, bounds: Area, tile: &Tile) {
         let meaning = self.panel.legend.iter().find(|it| has_same_meaning(it.0, tile.look));
-        let meaning = meaning.map(|(_, meaning)| format!(" ({meaning})")).unwrap_or_default();
+        let meaning = meaning.map_or_default(|(_, meaning)| format!(" ({meaning})"));
         self.element(id, bounds, &format!("{context}: {}{meaning}", full_text(tile)), |canvas| {
             let color = canvas.tile_color(tile);
             canvas.rect(&colored(&box_class(tile.look), color), bounds, 7.0);

@@ -53,7 +53,7 @@ impl Operation {
     #[must_use]
     pub fn interval(&self, history: &ParsedHistory) -> String {
         let time = |logical_time| printable(&history.timestamp(logical_time), 20);
-        format!("{}..{}", time(self.invoked), self.returned.map(time).unwrap_or_default())
+        format!("{}..{}", time(self.invoked), self.returned.map_or_default(time))
     }
 }
 

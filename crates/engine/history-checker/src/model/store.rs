@@ -25,7 +25,7 @@ impl Model for Store {
     }
 
     fn apply(&self, state: &Option<i64>, input: &Operation) -> (Option<i64>, OperationResult) {
-        let stored = |value: i64| Some(value).filter(|_| self.nil != Some(value));
+        let stored = |value: i64| (self.nil != Some(value)).then_some(value);
         let after = match *input {
             Operation::Set { value, .. } => stored(value),
             Operation::Add { value, .. } => Some(state.unwrap_or(0).wrapping_add(value)),
@@ -93,7 +93,7 @@ impl Model for Store {
     ) -> Option<Option<i64>> {
         match (*input, output) {
             (Operation::Set { value, .. } | Operation::Cas { value, .. }, _) => {
-                Some(Some(value).filter(|_| self.nil != Some(value)))
+                Some((self.nil != Some(value)).then_some(value))
             }
             (Operation::Delete { .. }, _) => Some(None),
             (Operation::Add { .. }, Some(OperationResult::Value(sum))) => Some(*sum),

@@ -199,16 +199,12 @@ impl<'a> Line<'a> {
     }
 
     pub(super) fn error(&self, problem: Text, found: Option<&Value<'_>>) -> ReadError {
-        ReadError::new(
-            self.number,
-            problem,
-            &found.map(Value::to_display_string).unwrap_or_default(),
-        )
+        ReadError::new(self.number, problem, &found.map_or_default(Value::to_display_string))
     }
 }
 
 fn error_at(line: usize, problem: Text, value: Option<&Value<'_>>) -> ReadError {
-    ReadError::new(line, problem, &value.map(Value::to_display_string).unwrap_or_default())
+    ReadError::new(line, problem, &value.map_or_default(Value::to_display_string))
 }
 
 fn check_required_fields(record: &Value<'_>, line: usize) -> Result<(), ReadError> {

@@ -63,7 +63,7 @@ impl<'b, 'a> EventFields<'b, 'a> {
     }
 
     pub(super) fn invalid_value<T>(&self, problem: Text) -> Result<T, ReadError> {
-        let found = self.value.map(Value::to_display_string).unwrap_or_default();
+        let found = self.value.map_or_default(Value::to_display_string);
         Err(ReadError::new(self.line, problem, &found))
     }
 
@@ -365,7 +365,7 @@ impl OperationParser for StoreParser {
             Operation::Get { .. } | Operation::Add { .. } => None,
             Operation::Delete { .. } => Some(None),
             Operation::Set { value, .. } | Operation::Cas { value, .. } => {
-                Some(Some(value).filter(|_| symbols.get("nil") != Some(value)))
+                Some((symbols.get("nil") != Some(value)).then_some(value))
             }
         };
         Ok(answer.or(recorded).or(implied).map(OperationResult::Value))

@@ -205,7 +205,7 @@ impl<'b, 'a> Operations<'b, 'a> {
         let history = self.history(|line| {
             let (input, output) = read(line)?;
             let key = line.key.as_ref().filter(|key| !key.is_nil());
-            Ok(((names.id(&key.map(Value::label).unwrap_or_default()), input), output))
+            Ok(((names.id(&key.map_or_default(Value::label)), input), output))
         })?;
         Ok((names.into_list(), history))
     }

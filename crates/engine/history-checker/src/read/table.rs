@@ -27,7 +27,7 @@ impl<'a> Table<'a> {
     /// have at least two. Semicolons and tabs are also tried as delimiters, because spreadsheets
     /// use them in locales where the comma is the decimal separator.
     pub(super) fn detect(text: &'a str) -> Option<Self> {
-        let candidates = [b',', b';', b'\t'].into_iter().flat_map(|delimiter| {
+        let candidates = b",;\t".iter().copied().flat_map(|delimiter| {
             let rows = rows(text, delimiter).take(PREAMBLE_ROWS_MAX + 1).enumerate();
             rows.filter_map(move |(index, row)| {
                 let (header_line, row) = row.ok()?;

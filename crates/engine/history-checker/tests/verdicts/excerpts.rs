@@ -38,7 +38,7 @@ impl HistoryVisitor for BruteForce {
 fn to_json<I, O>(calls: &[Call<I, O>], fields: fn(&I, Option<&O>) -> String) -> String {
     let mut text = String::new();
     for Call { process, invoked, returned, input, output } in calls {
-        let returned = returned.map(|it| format!(r#""returned":{it},"#)).unwrap_or_default();
+        let returned = returned.map_or_default(|it| format!(r#""returned":{it},"#));
         let fields = fields(input, output.as_ref());
         _ = writeln!(text, r#"{{"client":{process},"invoked":{invoked},{returned}{fields}}}"#);
     }

@@ -54,7 +54,7 @@ impl Style {
             Action::Fire { node, timer } => words(&[&"fire", node, &self::timer(*timer, meta)]),
             Action::AdminCommand { node, command } => {
                 let info = meta.admin_commands.get(usize::from(command.kind));
-                let subject = command.subject.map(|it| it.to_string()).unwrap_or_default();
+                let subject = command.subject.map_or_default(|it| it.to_string());
                 let id = info.map_or(UNKNOWN, |info| info.id);
                 let arguments = info.and_then(|it| it.form).map_or(&[][..], |it| it.arguments);
                 (arguments.iter().zip(command.values)).fold(
@@ -126,11 +126,11 @@ impl Style {
             Action::Heal { left, right } => words(&[&"heal", &pair(left, right)]),
             Action::HealAll => "heal".to_owned(),
             Action::Delay { left, right, delay } => {
-                let delay = delay.map(|delay| self.range(delay)).unwrap_or_default();
+                let delay = delay.map_or_default(|delay| self.range(delay));
                 words(&[&"delay", &pair(left, right), &delay])
             }
             Action::LinkLoss { left, right, one_way, loss } => {
-                let loss = loss.map(|loss| self.rate(loss)).unwrap_or_default();
+                let loss = loss.map_or_default(|loss| self.rate(loss));
                 words(&[&"loss", &pair(left, right), &loss, if *one_way { &"oneway" } else { &"" }])
             }
             Action::DeliverNow(id) => words(&[&self.word("deliver"), &message(*id)]),

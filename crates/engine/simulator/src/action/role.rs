@@ -78,7 +78,6 @@ impl Availability {
     ///
     /// # Errors
     /// Returns the reason if a role matches no node, or no link is left to cut.
-    #[expect(clippy::result_large_err, reason = "a text is about as large as an action")]
     pub fn resolve(&self, action: &Action) -> Result<Action, Text> {
         match action {
             Action::ByRole(verb, role) => {

@@ -224,8 +224,7 @@ fn stamps(run: &DiagramSource<'_>, versions: &Versions) -> String {
 fn stored(run: &DiagramSource<'_>, node: NodeId, key: Key) -> Tile {
     let cluster = run.cluster::<Nwr>();
     let row = Settings::of(cluster.parameters).row(key);
-    let read =
-        |node| cluster.durable(node).map(|disk| disk.read(row).for_key(key)).unwrap_or_default();
+    let read = |node| cluster.durable(node).map_or_default(|disk| disk.read(row).for_key(key));
     let versions = read(node);
     let value = view::siblings(&versions).render(run.language);
     let text = if versions.is_deleted() {

@@ -57,8 +57,7 @@ pub(crate) struct StoredRow {
 impl Disk {
     /// Returns all local versions of `row`, including those in hints.
     pub(crate) fn read(&self, row: Key) -> Versions {
-        let mut versions =
-            self.rows.get(&row).map(|stored| stored.versions.clone()).unwrap_or_default();
+        let mut versions = self.rows.get(&row).map_or_default(|stored| stored.versions.clone());
         for (_, hint) in self.hints.iter().filter(|(id, _)| id.row == row) {
             versions.merge(&hint.versions);
         }

@@ -56,7 +56,7 @@ fn take_sent(harness: &mut ManualCluster) -> Vec<(NodeId, Message)> {
 }
 
 fn disk(harness: &ManualCluster, node: NodeId) -> Disk {
-    harness.typed_node::<BasicPaxos>(node).map(|node| node.durable().clone()).unwrap_or_default()
+    harness.typed_node::<BasicPaxos>(node).map_or_default(|node| node.durable().clone())
 }
 
 fn promise(round: u64, node: NodeId, accepted: Option<Proposal>) -> Message {

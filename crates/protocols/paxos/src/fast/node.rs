@@ -118,7 +118,7 @@ impl Protocol for FastPaxos {
         }
         let round = self.coordinator.phase().round();
         let votes = round.and_then(|round| self.learner.rounds().get(&round));
-        let voters = votes.map(Tally::voters).unwrap_or_default();
+        let voters = votes.map_or_default(Tally::voters);
         match timer {
             Timer::Retry => self.coordinator.on_retry(voters, cx),
             Timer::Resend => self.coordinator.on_resend(voters, cx),

@@ -76,7 +76,7 @@ fn propose(harness: &mut ManualCluster, to: NodeId, value: u16) -> Vec<(NodeId, 
 }
 
 fn disk(harness: &ManualCluster, node: NodeId) -> Disk {
-    harness.typed_node::<FastPaxos>(node).map(|node| node.durable().clone()).unwrap_or_default()
+    harness.typed_node::<FastPaxos>(node).map_or_default(|node| node.durable().clone())
 }
 
 /// The distinct proposals and votes in `messages`.

@@ -268,7 +268,7 @@ impl Monitor {
     ) {
         let has_new_members = change.was_leader && change.replaced_configuration_index.is_some();
         if change.became_leader || has_new_members {
-            let members = change.server.map(Raft::members_and_joining).unwrap_or_default();
+            let members = change.server.map_or_default(Raft::members_and_joining);
             for node in cluster.nodes() {
                 if node != change.node && members.contains(node) {
                     self.stuck_followers.interrupt(node, report);

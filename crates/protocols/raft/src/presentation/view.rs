@@ -379,7 +379,7 @@ pub(crate) fn format_payload(entry: &Entry) -> Value {
 }
 
 fn followers_table(leadership: &LeaderState, server: &Raft, disk: &Disk) -> Table {
-    let followers = server.leader.map(|me| server.followers(me)).unwrap_or_default();
+    let followers = server.leader.map_or_default(|me| server.followers(me));
     let row = |peer: NodeId| {
         let progress = leadership.progress.get(peer.index())?;
         let state = if progress.needs_snapshot(disk) {

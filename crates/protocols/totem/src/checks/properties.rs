@@ -365,11 +365,8 @@ impl Monitor {
         let safe_message =
             self.message_record(message_id).filter(|sent| sent.regular.safe).copied()?;
         let members = self.configurations.get(&configuration).map(|record| record.members);
-        let failed = self
-            .configurations
-            .get(&message_id.ring)
-            .map(|record| record.failed)
-            .unwrap_or_default();
+        let failed =
+            self.configurations.get(&message_id.ring).map_or_default(|record| record.failed);
         let members = members.unwrap_or_default();
         self.require_delivery(message_id, members);
         let ring = |member: NodeId| self.nodes.get(member.index()).map(|state| state.ring);

@@ -367,7 +367,7 @@ impl Owners {
     fn add_student(&mut self, id: &str) {
         // The student may have entered the name before the ID.
         let named = self.spaces.get(&self.here).and_then(|own| students_in(own).pop());
-        let name = named.map(|student| student.name).unwrap_or_default();
+        let name = named.map_or_default(|student| student.name);
         let student = Student { id: id.trim().to_owned(), name, space: self.here };
         self.students.students.push(student);
     }

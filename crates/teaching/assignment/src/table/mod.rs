@@ -124,7 +124,5 @@ pub(crate) fn join_cell_text<'a>(cells: impl Iterator<Item = &'a String>) -> Str
     let pieces =
         cells.flat_map(|cell| cell.split(|it: char| it.is_whitespace() || "：，".contains(it)));
     let text = pieces.filter(|it| !it.is_empty()).filter(is_text).collect::<Vec<_>>().join(" ");
-    Annotation::new(Timestamp::default(), &text)
-        .map(|annotation| annotation.text)
-        .unwrap_or_default()
+    Annotation::new(Timestamp::default(), &text).map_or_default(|annotation| annotation.text)
 }

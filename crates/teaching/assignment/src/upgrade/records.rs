@@ -129,7 +129,7 @@ impl OldRecord {
         let submission = shown.and_then(|link| Submission::read(&link).ok());
         let submission = submission.as_ref().filter(|_| self.keys.versions.is_some());
         let ids = self.scores.iter().map(|(id, ..)| id);
-        let known = submission.map(|work| answers(work, ids.clone())).unwrap_or_default();
+        let known = submission.map_or_default(|work| answers(work, ids.clone()));
         let items = ids.enumerate().map(|(item, id)| {
             let found = self.keys.answers.get(item).and_then(|answer| known.get(answer).copied());
             let answer = submission.map_or(0, |_| 1);
@@ -158,7 +158,7 @@ impl OldRecord {
         let revision = self.keys.versions.as_ref().and_then(|versions| versions.split_once(' '));
         let mut record = Record {
             assignment: self.assignment,
-            version: revision.map(|(_, exported)| exported.to_owned()).unwrap_or_default(),
+            version: revision.map_or_default(|(_, exported)| exported.to_owned()),
             student: self.student,
             student_key: self.keys.student,
             lms: self.lms,

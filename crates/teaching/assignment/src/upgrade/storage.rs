@@ -183,8 +183,7 @@ impl Gradebook {
     fn old_rows(&self, old: &SavedDecisions) -> Vec<OldRow> {
         let ids = self.items.iter().map(|task| &task.id);
         let mut rows = Vec::from_iter(self.entries.iter().map(|entry| {
-            let mut answers =
-                entry.submission().map(|it| answers(it, ids.clone())).unwrap_or_default();
+            let mut answers = entry.submission().map_or_default(|it| answers(it, ids.clone()));
             if Document::detect(&entry.link).is_none() {
                 // A spreadsheet is converted without the catalog, which a link to a run needs.
                 answers.values_mut().for_each(|item| item.answer = 0);
@@ -193,7 +192,7 @@ impl Gradebook {
             OldRow { entry: hash, student: None, target: entry.target(), answers }
         }));
 
-        let text = |key| old.values.get(&key).map(Decided::text).unwrap_or_default();
+        let text = |key| old.values.get(&key).map_or_default(Decided::text);
         let rulings = rows.iter().map(|row| Rulings {
             student: text(row.key("owner")).trim().to_owned(),
             ruling: Ruling::parse(&text(row.key("ruling"))),
@@ -239,7 +238,7 @@ pub(crate) fn renamed(changes: &[DecisionChange], book: Option<&Gradebook>) -> V
     let old = BTreeMap::from_iter(old.into_iter().map(|change| (change.key, change.values)));
     let values = old.iter().map(|(key, [_, new])| (key.clone(), Decided::parse(new)));
     let saved = SavedDecisions { values: values.collect(), ..SavedDecisions::default() };
-    let rows = book.map(|book| book.old_rows(&saved)).unwrap_or_default();
+    let rows = book.map_or_default(|book| book.old_rows(&saved));
     let Conversion { converted, used, .. } = Conversion::new(&saved, &rows);
     for (key, converted) in converted {
         renamed.push(DecisionChange { key, values: old[&converted.source].clone() });

@@ -126,7 +126,7 @@ impl Goal {
         let labels = self.phases.iter().flat_map(|phase| {
             let duration = (phase.duration > 0)
                 .then(|| text!(", for {span}", span = Argument::Duration(phase.duration)));
-            let duration = duration.map(|text| text.render(language)).unwrap_or_default();
+            let duration = duration.map_or_default(|text| text.render(language));
             phase.terms.iter().map(move |term| term.label(setup, language) + &duration)
         });
         labels.collect()

@@ -116,10 +116,7 @@ impl Judgment {
     #[must_use]
     pub fn progress_at(&self, tick: Tick) -> Progress {
         let past = self.progress_updates.partition_point(|(at, _)| *at <= tick);
-        self.progress_updates
-            .get(past.saturating_sub(1))
-            .map(|(_, it)| it.clone())
-            .unwrap_or_default()
+        self.progress_updates.get(past.saturating_sub(1)).map_or_default(|(_, it)| it.clone())
     }
 
     /// Returns the progress at the point where the run came closest to the goal.

@@ -202,9 +202,9 @@ impl LessonState {
             Phase::Prompting => {
                 let previous_step = last.map(|reached_step| &reached_step.triggered_step);
                 let index = self.steps.len();
-                let (side, nodes) = previous_step
-                    .map(|triggered_step| (triggered_step.side, triggered_step.nodes.clone()))
-                    .unwrap_or_default();
+                let (side, nodes) = previous_step.map_or_default(|triggered_step| {
+                    (triggered_step.side, triggered_step.nodes.clone())
+                });
                 (TriggeredStep { index, side, nodes }, None)
             }
         };

@@ -91,7 +91,7 @@ fn a_round_counts_the_running_nodes_that_the_picture_fills() {
             viewer.frame(&|| true);
             let world = viewer.timeline.world();
             let line = viewer.narrative.lines(&viewer.timeline).pop();
-            let line = line.map(|it| it.render(Language::English)).unwrap_or_default();
+            let line = line.map_or_default(|it| it.render(Language::English));
             if line.starts_with("Round") {
                 let spread = world.monitor().and_then(|it| it.propagation()).expect("gossip");
                 let is_filled = |node: &_| spread.compartment(*node) != Compartment::Susceptible;

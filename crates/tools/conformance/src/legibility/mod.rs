@@ -55,7 +55,7 @@ impl Defect {
             if obstacle.is_text() { obstacle.shape.content() } else { obstacle.shape.class() };
         Self {
             cause,
-            panel: panel_id.map(ToString::to_string).unwrap_or_default(),
+            panel: panel_id.map_or_default(ToString::to_string),
             text: text.shape.content().to_owned(),
             obstacle: obstacle_name.to_owned(),
             is_moving: text.is_moving || obstacle.is_moving,

@@ -174,7 +174,7 @@ pub(super) fn number(shape: &Shape, name: &str) -> f64 {
 
 fn outline(shape: &Shape) -> Option<BezPath> {
     let get = |name| number(shape, name);
-    let text = |name| shape.attribute(name).map(ToString::to_string).unwrap_or_default();
+    let text = |name| shape.attribute(name).map_or_default(ToString::to_string);
     Some(match shape.tag() {
         "path" => BezPath::from_svg(&text("d")).expect("valid path data"),
         "line" => Line::new((get("x1"), get("y1")), (get("x2"), get("y2"))).to_path(FLATNESS),

@@ -76,7 +76,7 @@ pub(super) fn add(content: Content) -> String {
     if let Some((item, title)) = draft.items.last_mut().zip(title) {
         item.title = title;
     }
-    let id = draft.items.last().map(|item| item.id.clone()).unwrap_or_default();
+    let id = draft.items.last().map_or_default(|item| item.id.clone());
     slot().set(draft);
     id
 }

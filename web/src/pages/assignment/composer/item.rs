@@ -174,7 +174,7 @@ impl ItemSummary {
             return Self { title: title.as_str(language).to_owned(), kind, link };
         }
         let scenario = decode(source, CATALOG.library.protocols).ok().map(|it| it.scenario);
-        let title = task.map(|task| task.title).unwrap_or_default();
+        let title = task.map_or_default(|task| task.title);
         Self { title, kind, link: scenario.as_ref().and_then(fragment_to) }
     }
 }

@@ -225,7 +225,7 @@ fn number_fields(id: &str, question: &Question, key: &AnswerKey, language: Langu
         <div class="field-row">
             <ValidatedField label={tr!(language, "Correct answer")} is_valid={is_valid.clone()}
                 {error}
-                value={key.number.map(|number| number.to_string()).unwrap_or_default()}
+                value={key.number.map_or_default(|number| number.to_string())}
                 onchange={set_number} />
             <ValidatedField label={tr!(language, "Tolerance (±)")} {is_valid} {error}
                 value={key.tolerance.to_string()} onchange={set_tolerance} />

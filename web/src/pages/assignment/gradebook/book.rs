@@ -41,7 +41,7 @@ fn lab_results_slot(assignment_key: &str) -> StorageSlot<LabResults> {
 }
 
 pub(super) fn load(slot: &StorageSlot<Pairs>) -> Decisions {
-    slot.get().map(Rc::unwrap_or_clone).unwrap_or_default().into_iter().collect()
+    slot.get().map_or_default(Rc::unwrap_or_clone).into_iter().collect()
 }
 
 /// Notes that a gradebook has exported nothing. Call it before storing its first input.
@@ -177,7 +177,7 @@ impl GradebookHandle {
     pub(super) fn set_lab_result(&self, job: usize, result: LabResult) {
         self.gradebook.borrow_mut().set_lab_result(job, result.clone());
         self.pending_labs.borrow_mut().remove(&job);
-        let mut results = self.lab_results.get().map(Rc::unwrap_or_clone).unwrap_or_default();
+        let mut results = self.lab_results.get().map_or_default(Rc::unwrap_or_clone);
         results.extend(self.read().lab_jobs().get(job).map(|job| (lab_key(job), result)));
         self.lab_results.set(results);
     }
@@ -197,7 +197,7 @@ impl GradebookHandle {
     }
 
     fn restore_lab_results(&self) {
-        let results = self.lab_results.get().map(Rc::unwrap_or_clone).unwrap_or_default();
+        let results = self.lab_results.get().map_or_default(Rc::unwrap_or_clone);
         let (results, mut gradebook) = (BTreeMap::from_iter(results), self.gradebook.borrow_mut());
         for job in 0..gradebook.lab_jobs().len() {
             match results.get(&lab_key(&gradebook.lab_jobs()[job])) {

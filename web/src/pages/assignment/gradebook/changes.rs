@@ -142,7 +142,7 @@ fn describe(
     gradebook.restore(decisions);
     let added = sources.iter().position(|source| Some(source) == props.added.as_deref());
     let lines = gradebook.describe_changes(&props.changes, added);
-    let unused_edits = added.map(|input| gradebook.unused_edits_in(input)).unwrap_or_default();
+    let unused_edits = added.map_or_default(|input| gradebook.unused_edits_in(input));
     Some(Description { lines, unused_edits })
 }
 

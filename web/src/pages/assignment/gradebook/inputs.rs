@@ -116,7 +116,7 @@ fn add_to(assignment: Option<&Assignment>, new: Sources) {
         return;
     }
     let slot = slot(assignment);
-    let mut all = slot.get().map(Rc::unwrap_or_clone).unwrap_or_default();
+    let mut all = slot.get().map_or_default(Rc::unwrap_or_clone);
     if let Some(assignment) = assignment.filter(|_| all.is_empty()) {
         book::start(&assignment_storage_key(assignment));
     }

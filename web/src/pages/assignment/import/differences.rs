@@ -221,7 +221,7 @@ fn answer_lines(
             if own.finished { tr!(language, "Solved") } else { tr!(language, "In progress") };
         lines.extend([status.to_owned(), shorten(&Vec::from_iter(solution.entries()).join(", "))]);
     }
-    let questions = task.map(|task| task.questions.as_slice()).unwrap_or_default();
+    let questions = task.map_or_default(|task| task.questions.as_slice());
     for (index, response) in own.responses.iter().enumerate() {
         if response == other.response(index) {
             continue;

@@ -117,7 +117,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
 }
 
 fn saved_id(work: &SavedWork) -> String {
-    work.slot().get().map(|progress| progress.submission.student_id.clone()).unwrap_or_default()
+    work.slot().get().map_or_default(|progress| progress.submission.student_id.clone())
 }
 
 fn needs_no_question(work: &SavedWork, id: &str, is_first: bool) -> bool {

@@ -56,7 +56,7 @@ impl Item {
     /// Returns the dead ends of the student's variant.
     fn dead_ends(&self, language: Language) -> Vec<DeadEnd> {
         let builtin = self.builtin.as_deref().and_then(BuiltinExercise::find);
-        let dead_ends = builtin.map(|it| it.dead_ends(language)).unwrap_or_default();
+        let dead_ends = builtin.map_or_default(|it| it.dead_ends(language));
         match &self.variant {
             Some(variant) => dead_ends.iter().map(|it| variant.dead_end(it)).collect(),
             None => dead_ends,

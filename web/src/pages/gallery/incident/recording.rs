@@ -180,7 +180,7 @@ fn states(
             Focus::Headline => State { kind: StateKind::Plain, text: headline },
             Focus::Rules(_) => State {
                 kind: StateKind::Plain,
-                text: rule.map(|it| it.render(language)).unwrap_or_default(),
+                text: rule.map_or_default(|it| it.render(language)),
             },
             Focus::Entry(position) => entry(run, node, position, language),
         }

@@ -55,7 +55,7 @@ fn node_selector(sim: &SimulatorContext, followed_node: Option<NodeId>) -> Html 
     });
     html! {
         <Select label={tr!(sim, "Node to follow")} {options} {onchange}
-            value={followed_node.map(value).unwrap_or_default()} />
+            value={followed_node.map_or_default(value)} />
     }
 }
 

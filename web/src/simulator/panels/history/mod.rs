@@ -39,7 +39,7 @@ pub(crate) fn HistoryPanel() -> Html {
     let options = HistoryOptions {
         width: f64::from(width),
         language: sim.language(),
-        verdicts: monitor.analysis().map(|it| it.operation_verdicts.clone()).unwrap_or_default(),
+        verdicts: monitor.analysis().map_or_default(|it| it.operation_verdicts.clone()),
         now: Some(sim.now.clock),
         ..HistoryOptions::default()
     };

@@ -62,7 +62,7 @@ pub(in crate::simulator::panels) fn timer_name(
     code: TimerCode,
 ) -> String {
     let timer = meta.timers.get(usize::from(code.kind));
-    timer.map(|timer| timer.name(code.subject, sim.language())).unwrap_or_default()
+    timer.map_or_default(|timer| timer.name(code.subject, sim.language()))
 }
 
 /// Rounds a duration down, because its last digits change too fast to read during playback.

@@ -60,7 +60,7 @@ impl Target {
                 Setup { parameters, bugs: session.bugs(), is_manual: false, ..current }
             }
             Self::Protocol(bug) => {
-                let bugs = bug.map(|index| Bugs::default().with(index, true)).unwrap_or_default();
+                let bugs = bug.map_or_default(|index| Bugs::default().with(index, true));
                 let mut setup = Setup { bugs, ..Setup::new(current.protocol, SEED) };
                 let meta = session.meta();
                 if let Some((index, value)) = self.parameter(meta) {

@@ -101,7 +101,7 @@ fn full_name(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Highlight
 
 /// Adds what a timer's arc or bar shows to the accessible name of its participant.
 pub(super) fn with_time_left(shape: Shape, timer: &str, left: Tick, language: Language) -> Shape {
-    let name = shape.attribute("aria-label").map(ToString::to_string).unwrap_or_default();
+    let name = shape.attribute("aria-label").map_or_default(ToString::to_string);
     let time_left = tr!(language, "{timer}: {duration} left", duration = format_duration(left));
     shape.set("aria-label", &join_phrases(language, &[name, time_left]))
 }

@@ -193,8 +193,7 @@ pub(super) fn verdicts(run: &DiagramSource<'_>) -> Panel {
             failures.iter().rfind(|step| step.node == state.me && concerns(step, member))
         });
         let time = failure.map(|step| format_duration(step.at));
-        status(run, entry)
-            .note(time.map(|time| tr!(run, "at {time}" as detectors)).unwrap_or_default())
+        status(run, entry).note(time.map_or_default(|time| tr!(run, "at {time}" as detectors)))
     });
     Panel::new("verdicts", tr!(run, "Verdicts").to_owned(), matrix)
         .note(tr!(run, "Each row is one node's view.").to_owned())

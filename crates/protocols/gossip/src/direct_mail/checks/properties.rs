@@ -223,7 +223,7 @@ impl Monitor {
         }
         // Keep an acknowledgment until the message's removal from the queue is durable. Until then,
         // a crash would put the message back in the queue.
-        let on_disk = cluster.image(node).map(queued_ids).unwrap_or_default();
+        let on_disk = cluster.image(node).map_or_default(queued_ids);
         site.acked.retain(|id| site.queued.contains(id) || on_disk.contains(id));
     }
 

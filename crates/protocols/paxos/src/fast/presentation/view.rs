@@ -135,7 +135,7 @@ fn quorum_fields(node: &FastPaxos) -> [Field; 2] {
         let mut rounds = node.learner.rounds().iter().rev();
         let latest = rounds.find(|(round, _)| round.is_fast == is_fast);
         let leading = latest.and_then(|(_, votes)| votes.most_voted());
-        let members = leading.map(|(_, voters)| voters.iter().collect()).unwrap_or_default();
+        let members = leading.map_or_default(|(_, voters)| voters.iter().collect());
         let needed = node.effective_quorums.0.size_for(Round { number: 0, is_fast });
         Field::volatile(label, Value::Quorum { members, needed })
     };

@@ -142,7 +142,7 @@ fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position
     let Some((server, _)) = leader.filter(|_| !positions.is_empty()) else { return };
     let node = server.me;
     let elected = run.steps.iter().rfind(|step| step.node == node && step.fired.is(&rules::LEADS));
-    let recovered = elected.map(|step| recovered_slots(run, step)).unwrap_or_default();
+    let recovered = elected.map_or_default(|step| recovered_slots(run, step));
     let tiles = positions.iter().zip(&mut matrix.columns).map(|(position, column)| {
         let Position::Number(slot) = *position else { return Tile::default() };
         if recovered.contains_key(&(slot as i64)) {

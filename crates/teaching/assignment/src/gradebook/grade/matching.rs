@@ -255,7 +255,7 @@ impl Class {
             Err(phrase!("The student could not be identified."))
         } else if is_open || is_accepted {
             // Canvas removes the spaces from the name in a path, so prefer the name as entered.
-            let entered = entry.submission().map(|it| single_line(&it.name)).unwrap_or_default();
+            let entered = entry.submission().map_or_default(|it| single_line(&it.name));
             if entry.source.is_upload && name_keys(&entered).contains(&sender.name) {
                 sender.name = entered;
             }

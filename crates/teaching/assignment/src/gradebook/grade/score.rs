@@ -150,7 +150,7 @@ impl Scorer {
             mark,
             task,
             variant,
-            timings: judgment.as_ref().map(|it| it.timings.clone()).unwrap_or_default(),
+            timings: judgment.as_ref().map_or_default(|it| it.timings.clone()),
             judgment: judgment.filter(|_| self.is_standalone).map(Box::new),
             lab,
         }

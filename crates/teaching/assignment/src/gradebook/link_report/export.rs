@@ -36,7 +36,7 @@ impl LinkReport {
     }
 
     fn record(&self, result: &LinkResult) -> Vec<String> {
-        let number = |number: Option<usize>| number.map(|it| it.to_string()).unwrap_or_default();
+        let number = |number: Option<usize>| number.map_or_default(|it| it.to_string());
         let first = [
             result.line.to_string(),
             escape_as_text(&result.name),
@@ -49,7 +49,7 @@ impl LinkReport {
             result.questions.to_string(),
             number(result.same_as),
             escape_as_text(&result.name_in_link),
-            result.scenario.as_ref().map(link).unwrap_or_default(),
+            result.scenario.as_ref().map_or_default(link),
         ];
 
         let mut cells = result.cells.to_vec();

@@ -60,7 +60,7 @@ impl LinkReport {
         let header = table::first_link(&rows).and_then(|it| table::find_header(&rows, Some(it)));
         let header = table::take_header(&mut rows, header);
         let header_line = header.as_ref().map(|row| row.line);
-        let mut columns = header.map(|row| row.cells).unwrap_or_default();
+        let mut columns = header.map_or_default(|row| row.cells);
         let names = table::name_columns(&columns);
         let has_text = rows.iter().any(|row| !join_cell_text(row.cells.iter()).is_empty());
         let read = |row| read_row(row, &names, columns.len(), catalog, language);
@@ -268,7 +268,7 @@ fn read_row(
             link: link.to_owned(),
             name: name.unwrap_or(&text).clone(),
             name_in_link,
-            reason: scenario.as_ref().err().map(|it| it.render(language)).unwrap_or_default(),
+            reason: scenario.as_ref().err().map_or_default(|it| it.render(language)),
             scenario: scenario.ok(),
             cells: Rc::clone(&cells),
             ..LinkResult::default()

@@ -88,7 +88,7 @@ impl Exported {
 
     /// Returns the key and the text to store.
     pub(crate) fn pair(self, lms: Lms, student: Target) -> (String, String) {
-        let grade = self.grade.map(|grade| grade.to_string()).unwrap_or_default();
+        let grade = self.grade.map_or_default(|grade| grade.to_string());
         let text = format!("{}:{grade}:{:x}", self.number, self.feedback);
         (Subject::new(Topic::Exported, student, lms.item()).key(), text)
     }

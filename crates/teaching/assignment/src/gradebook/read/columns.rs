@@ -142,7 +142,7 @@ pub(crate) fn typed_sender(
 /// Returns the name and the accounts in a row of an LMS's own table.
 pub(crate) fn lms_sender(titles: &[String], cells: &[String]) -> Identity {
     SourceColumns::find(titles, None).sender(&|column| {
-        column.and_then(|column| cells.get(column)).map(|it| single_line(it)).unwrap_or_default()
+        column.and_then(|column| cells.get(column)).map_or_default(|it| single_line(it))
     })
 }
 

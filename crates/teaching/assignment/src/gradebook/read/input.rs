@@ -86,7 +86,7 @@ impl FileContent {
                 Table { rows: rows.collect(), warnings: Vec::new() }
             }
             Self::Sheets(sheets) => {
-                sheets.first().map(|(_, rows)| Self::Rows(rows.clone()).table()).unwrap_or_default()
+                sheets.first().map_or_default(|(_, rows)| Self::Rows(rows.clone()).table())
             }
             Self::Unreadable(_) => Table::default(),
         }
@@ -200,7 +200,7 @@ impl Input {
         let mut rows = rejoin_wrapped_links(rows);
         let known = header_index(&rows, links);
         let header = known.or_else(|| starts_with_unknown_header(&rows, links).then_some(0));
-        let mut titles = take_header(&mut rows, header).map(|row| row.cells).unwrap_or_default();
+        let mut titles = take_header(&mut rows, header).map_or_default(|row| row.cells);
         if known.is_none() && titles.len() == 2 {
             // Two untitled columns are read as an ID and a name.
             titles.clear();
@@ -217,7 +217,7 @@ impl Input {
         }
         notes.extend(warnings.iter().map(|it| self.label(&it.render(links.language))));
         let maximums = rows.iter().find(|row| has_label(row, &CANVAS_SETTINGS[..1], links));
-        let maximums = maximums.map(|row| row.cells.clone()).unwrap_or_default();
+        let maximums = maximums.map_or_default(|row| row.cells.clone());
         rows.retain(|row| !has_label(row, &CANVAS_SETTINGS, links));
         Layout::Table { titles, maximums, rows }
     }

@@ -191,7 +191,7 @@ impl<'a> ShownRow<'a> {
     ) -> Self {
         let shown = columns.iter().filter_map(|column| {
             let text = cells.get(column.position)?;
-            let expected = record.map(|record| column.expected(record)).unwrap_or_default();
+            let expected = record.map_or_default(|record| column.expected(record));
             Some(ShownCell {
                 title: column.title.clone(),
                 kind: column.kind,

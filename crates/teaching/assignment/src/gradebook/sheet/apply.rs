@@ -235,7 +235,7 @@ impl Session {
         let line = text!("line {number}", number = sheet.rows[index].line).render(self.language);
         self.applied.edits.push(Edit {
             place: format!("{}{line}", sheet.prefix),
-            title: sheet.titles.get(edit.column).map(|title| excerpt(title)).unwrap_or_default(),
+            title: sheet.titles.get(edit.column).map_or_default(|title| excerpt(title)),
             values: edit.values.clone(),
             target: row.case.target.clone(),
             effect,

@@ -210,20 +210,16 @@ impl Gradebook {
 }
 
 fn final_grade(row: &Row) -> String {
-    row.final_grade().as_ref().map(Points::to_string).unwrap_or_default()
+    row.final_grade().as_ref().map_or_default(Points::to_string)
 }
 
 fn grade(row: &Row) -> String {
-    row.total()
-        .filter(|_| row.counts_toward_grade())
-        .as_ref()
-        .map(Points::to_string)
-        .unwrap_or_default()
+    row.total().filter(|_| row.counts_toward_grade()).as_ref().map_or_default(Points::to_string)
 }
 
 /// Formats an item's score. The cell is empty if the answer is missing or has no score yet.
 fn score(mark: Option<&Mark>) -> String {
     use MarkStatus::{Missing, NeedsScoring, Untested};
     let mark = mark.filter(|mark| !matches!(mark.status, Missing | NeedsScoring | Untested));
-    mark.map(|mark| mark.points.to_string()).unwrap_or_default()
+    mark.map_or_default(|mark| mark.points.to_string())
 }

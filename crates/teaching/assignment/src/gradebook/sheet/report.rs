@@ -71,7 +71,7 @@ impl DecisionChange {
             None => self.key.starts_with(VERSION_PREFIX).then_some(Decision::Version),
         };
         let title = decision.and_then(|decision| decision_title(decision, language));
-        let person = subject.map(|subject| subject.target.person).unwrap_or_default();
+        let person = subject.map_or_default(|subject| subject.target.person);
         ChangeLine {
             name: person.name,
             student_id: person.student_id,

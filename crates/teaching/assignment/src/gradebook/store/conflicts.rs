@@ -206,10 +206,7 @@ pub struct DecisionChange {
 
 impl DecisionChange {
     pub(crate) fn new(key: &str, old: Option<&Decided>, new: &Decided) -> Self {
-        Self {
-            key: key.to_owned(),
-            values: [old.map(Decided::text).unwrap_or_default(), new.text()],
-        }
+        Self { key: key.to_owned(), values: [old.map_or_default(Decided::text), new.text()] }
     }
 }
 

@@ -40,7 +40,7 @@ impl Lockstep {
         let servers = [2, 3, 3, 3, 4, 5][random.index(6)];
         let batch = [1, 2, 64][random.index(3)];
         let pipeline = [1, 8][random.index(2)];
-        let bug = bug.map(|id| format!(" B{id}")).unwrap_or_default();
+        let bug = bug.map_or_default(|id| format!(" B{id}"));
         let header = format!(
             "raft nodes={servers} clients={CLIENTS} manual=1 batch={batch} pipeline={pipeline}{bug}"
         );
