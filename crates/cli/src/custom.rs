@@ -89,7 +89,7 @@ fn marker_line(text: &str, marker: &str) -> Option<usize> {
 /// `text`, from which the scenario was parsed.
 pub(crate) fn warnings(scenario: &Scenario, text: &str) -> Vec<String> {
     let first = scenario.setup.protocol;
-    let second = scenario.second_run.as_ref().map(|run| run.setup.protocol);
+    let second = scenario.second_run().map(|run| run.setup.protocol);
     let protocols = [first].into_iter().chain(second.filter(|it| it.source() != first.source()));
     let offset = marker_line(text, CODE_MARKER).unwrap_or(0) as u32;
     let warnings =

@@ -113,7 +113,7 @@ impl ScenarioSource {
 
 /// Rejects a side-by-side comparison, for commands that support only a single run.
 pub(crate) fn require_single_run(scenario: Scenario) -> Result<Scenario, CliError> {
-    let Some(second) = &scenario.second_run else { return Ok(scenario) };
+    let Some(second) = scenario.second_run() else { return Ok(scenario) };
     let protocol = second.setup.protocol.meta().id;
     Err(CliError::new(tr!(
         language(),

@@ -230,10 +230,8 @@ mod tests {
             exercises().map(|it| (format!("exercise/{}", it.id), it.script(Language::English)));
         for (name, text) in lessons.chain(exercises) {
             let scenario = decode(&text, &[]).expect(&name).scenario;
-            let setups = [&scenario.setup]
-                .into_iter()
-                .chain(scenario.second_run.as_ref().map(|it| &it.setup));
-            let expected: Needs = setups.map(|it| Needs::protocol(it.protocol.meta().id)).collect();
+            let expected: Needs =
+                scenario.setups().map(|it| Needs::protocol(it.protocol.meta().id)).collect();
             let (plain, url) = (link(&scenario), address("https://a.org/", &scenario));
             let short = compressed::shorten(plain.clone(), 0);
             for form in [text, plain, short, script(&scenario), url] {

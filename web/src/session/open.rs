@@ -174,7 +174,7 @@ fn parse_and_open(
     parsed_lesson: impl Fn(&Scenario) -> Option<Lesson>,
 ) -> Result<Opened, Box<Notice>> {
     let Decoded { scenario, warnings } = decode(text, &[]).map_err(Notice::Invalid)?;
-    if !scenario.further_setups.is_empty() {
+    if scenario.has_over_two_runs() {
         return Err(Box::new(Notice::TooManyRuns));
     }
     let warning = warnings.into_iter().next().or_else(|| scenario.warning_for_cluster_size());

@@ -233,7 +233,7 @@ pub(super) fn run(
         scenario = input::require_single_run(scenario)?;
     }
 
-    if !scenario.further_setups.is_empty() {
+    if scenario.has_over_two_runs() {
         return compare_scenario(scenario, None, default_jobs(), globals, out);
     }
 
@@ -293,7 +293,7 @@ impl Options {
         // longer applies.
         scenario.setups_mut().for_each(|setup| setup.seed = self.seed.unwrap_or(setup.seed));
         scenario.digest = None;
-        if let Some(second) = &mut scenario.second_run {
+        for second in &mut scenario.further_runs {
             second.digest = None;
         }
         validate(&scenario).map(|()| scenario)

@@ -300,7 +300,7 @@ pub(crate) fn is_decodable_length(link: &str) -> bool {
 pub fn fit_in_link(scenario: &mut crate::Scenario, violated: &[&str]) {
     let protocol = scenario.setup.protocol;
     if protocol.source().is_some_and(|source| !source.checker.is_empty())
-        && scenario.second_run.is_none()
+        && scenario.second_run().is_none()
         && crate::link(scenario).len() > LINK_CHARACTERS_MAX
         && let Some(smaller) =
             COMPILER.get().and_then(|it| (it.keep_invariants)(protocol, violated))

@@ -54,7 +54,7 @@ pub(crate) fn infer_omitted_fields(scenario: &mut Scenario) {
         }
     };
     complete_run(&scenario.setup, &mut scenario.actions);
-    if let Some(second_run) = &mut scenario.second_run {
+    for second_run in &mut scenario.further_runs {
         complete_run(&second_run.setup, &mut second_run.actions);
     }
 }
@@ -88,6 +88,6 @@ fn first_error(scenario: &Scenario) -> Option<DiskProblem> {
 }
 
 fn runs(scenario: &Scenario) -> impl Iterator<Item = (&Setup, &[ScheduledAction])> {
-    let second = scenario.second_run.as_ref().map(|run| (&run.setup, run.actions.as_slice()));
-    [(&scenario.setup, scenario.actions.as_slice())].into_iter().chain(second)
+    let further = scenario.further_runs.iter().map(|run| (&run.setup, run.actions.as_slice()));
+    [(&scenario.setup, scenario.actions.as_slice())].into_iter().chain(further)
 }

@@ -5,9 +5,9 @@ use quorate_simulator::{ScheduledAction, Setup};
 
 use crate::error::ScenarioError;
 use crate::error_detail::ErrorDetail;
+use crate::further_run::is_valid;
 use crate::read;
 use crate::scenario::Scenario;
-use crate::second_run::is_valid;
 
 /// Returns the settings and actions of a new run. They cannot be defaults, because links omit
 /// defaults and must keep their runs.

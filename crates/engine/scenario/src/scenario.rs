@@ -6,9 +6,9 @@ use quorate_simulator::{Action, NetworkChange, Record, Run, ScheduledAction, Set
 
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
+use crate::further_run::{FurtherRun, is_valid};
 use crate::keyword::Keyword;
 use crate::limits::{NODES_MAX, supported_nodes};
-use crate::second_run::{SecondRun, is_valid};
 use crate::{address, read, write};
 
 /// If a scenario has no end time, it runs for at least `DEFAULT_DURATION` in total, and for at
@@ -33,11 +33,9 @@ pub struct Scenario {
     pub engine_version: Option<u32>,
     /// The trace digest at the end of the recorded run.
     pub digest: Option<u64>,
-    /// A second run to compare with the first.
-    pub second_run: Option<Box<SecondRun>>,
-    /// The setups of a third and further runs. If there are any, all runs have the same actions,
-    /// and only a comparison of their clients can show them.
-    pub further_setups: Vec<Setup>,
+    /// The runs to compare with the first. If there are two or more, all runs have the same
+    /// actions, and only a comparison of their clients can show them.
+    pub further_runs: Vec<FurtherRun>,
 }
 
 /// User-written text that is attached to a point in simulated time.
@@ -78,21 +76,35 @@ impl Scenario {
             annotations: Vec::new(),
             engine_version: None,
             digest: None,
-            second_run: None,
-            further_setups: Vec::new(),
+            further_runs: Vec::new(),
         }
     }
 
     /// The setup of each run.
     pub fn setups(&self) -> impl Iterator<Item = &Setup> {
-        let second = self.second_run.iter().map(|run| &run.setup);
-        [&self.setup].into_iter().chain(second).chain(&self.further_setups)
+        [&self.setup].into_iter().chain(self.further_runs.iter().map(|run| &run.setup))
     }
 
     /// Like [`Self::setups`], for changing them.
     pub fn setups_mut(&mut self) -> impl Iterator<Item = &mut Setup> {
-        let second = self.second_run.iter_mut().map(|run| &mut run.setup);
-        [&mut self.setup].into_iter().chain(second).chain(&mut self.further_setups)
+        [&mut self.setup].into_iter().chain(self.further_runs.iter_mut().map(|run| &mut run.setup))
+    }
+
+    /// The run that is shown beside the first.
+    #[must_use]
+    pub fn second_run(&self) -> Option<&FurtherRun> {
+        self.further_runs.first()
+    }
+
+    /// True if there are too many runs to show side by side.
+    #[must_use]
+    pub const fn has_over_two_runs(&self) -> bool {
+        self.further_runs.len() > 1
+    }
+
+    /// The number of actions of the run that has the most.
+    pub(crate) fn longest_schedule(&self) -> usize {
+        self.further_runs.iter().map(|run| run.actions.len()).fold(self.actions.len(), usize::max)
     }
 
     /// Creates the first run, before any event.
@@ -116,17 +128,17 @@ impl Scenario {
             setup.validate(actions.iter().map(|it| &it.action))
         };
         validation_error(&self.setup, &self.actions).or_else(|| {
-            let second_run = self.second_run.as_ref()?;
+            self.second_run()?;
             if self.setups().any(|setup| setup.nodes > NODES_MAX) {
                 return Some(text!(
                     "at most {max} nodes in a side-by-side comparison",
                     max = NODES_MAX
                 ));
             }
-            if !self.further_setups.is_empty() && self.has_lesson() {
+            if self.has_over_two_runs() && self.has_lesson() {
                 return Some(text!("at most two protocols in a lesson or an exercise"));
             }
-            self.setups().skip(1).find_map(|setup| validation_error(setup, &second_run.actions))
+            self.further_runs.iter().find_map(|run| validation_error(&run.setup, &run.actions))
         })
     }
 
@@ -239,8 +251,8 @@ impl Scenario {
     pub fn sort(&mut self) {
         ScheduledAction::sort(&mut self.actions);
         self.annotations.compact_sort_by_key(|annotation| annotation.at);
-        if let Some(second_run) = &mut self.second_run {
-            ScheduledAction::sort(&mut second_run.actions);
+        for run in &mut self.further_runs {
+            ScheduledAction::sort(&mut run.actions);
         }
     }
 }
@@ -249,7 +261,7 @@ impl Scenario {
 #[must_use]
 pub fn end_time(scenario: &Scenario) -> Timestamp {
     scenario.end.unwrap_or_else(|| {
-        let second = scenario.second_run.as_ref().and_then(|run| run.actions.last());
+        let second = scenario.second_run().and_then(|run| run.actions.last());
         let last = scenario.actions.last().into_iter().chain(second);
         let last = last.map(|scheduled| scheduled.at.tick).max().unwrap_or(0);
         Timestamp::at(DEFAULT_DURATION.max(last.saturating_add(DURATION_AFTER_ACTIONS)))

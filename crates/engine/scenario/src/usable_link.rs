@@ -65,8 +65,7 @@ impl NoLink {
 /// Fails if the scenario exceeds a limit, or needs a codec that is not installed.
 pub fn usable_link(scenario: &Scenario, purpose: LinkUse) -> Result<String, NoLink> {
     // Compression makes room for more actions than the parser accepts.
-    let second_actions = scenario.second_run.as_ref().map_or(0, |run| run.actions.len());
-    if scenario.actions.len().max(second_actions) > ACTIONS_MAX {
+    if scenario.longest_schedule() > ACTIONS_MAX {
         return Err(NoLink::TooManyActions);
     }
     let ordinary = link(scenario);

@@ -4,7 +4,7 @@
 use proptest::prelude::*;
 use quorate_core::{AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport};
 use quorate_scenario::{
-    Annotation, Decoded, Keyword, Scenario, SecondRun, address, decode, link, readable_script,
+    Annotation, Decoded, FurtherRun, Keyword, Scenario, address, decode, link, readable_script,
     script, stable_script,
 };
 use quorate_simulator::{
@@ -205,11 +205,11 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
                     title: title.map(|title| title.trim().to_owned()),
                     engine_version,
                     digest,
-                    second_run,
+                    further_runs: Vec::from_iter(second_run),
                     ..Scenario::new(setup)
                 };
                 // Share some actions between the two runs.
-                if let Some(second_run) = &mut scenario.second_run {
+                for second_run in &mut scenario.further_runs {
                     second_run.actions.extend(scenario.actions.iter().step_by(2).cloned());
                 }
                 scenario.sort();
@@ -230,12 +230,13 @@ fn annotation_lists() -> impl Strategy<Value = Vec<Annotation>> {
     prop::collection::vec(annotation, 0..4)
 }
 
-fn second_runs() -> impl Strategy<Value = Option<Box<SecondRun>>> {
+fn second_runs() -> impl Strategy<Value = Option<FurtherRun>> {
     let second_run = (setups(), schedules(), prop::option::of(any::<u64>()));
-    prop::option::of(
-        second_run
-            .prop_map(|(setup, actions, digest)| Box::new(SecondRun { setup, actions, digest })),
-    )
+    prop::option::of(second_run.prop_map(|(setup, actions, digest)| FurtherRun {
+        setup,
+        actions,
+        digest,
+    }))
 }
 
 fn schedules() -> impl Strategy<Value = Vec<ScheduledAction>> {

@@ -319,7 +319,7 @@ fn question_script(mut run: Scenario, mode: Mode) -> String {
     let end = run.end;
     let is_shown = |scheduled: &ScheduledAction| end.is_none_or(|end| scheduled.at <= end);
     run.actions.retain(is_shown);
-    if let Some(second_run) = &mut run.second_run {
+    for second_run in &mut run.further_runs {
         second_run.actions.retain(is_shown);
         second_run.digest = None;
     }
@@ -336,7 +336,7 @@ fn question_script(mut run: Scenario, mode: Mode) -> String {
 /// True if the scenario ends at time 0 and only sets the initial durable state.
 pub(crate) fn is_initial_state(run: &Scenario) -> bool {
     run.end.is_none_or(|end| end.tick == 0)
-        && run.second_run.is_none()
+        && run.second_run().is_none()
         && !run.actions.is_empty()
         && run.actions.iter().all(|it| matches!(it.action, Action::InitialDisk { .. }))
 }

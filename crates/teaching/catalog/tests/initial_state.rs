@@ -229,7 +229,7 @@ fn editor_preserves_the_run_of_every_example() {
     for example in examples() {
         let scenario = read(example.script());
         let has_form = disk_form(scenario.setup.protocol.meta().id).is_some();
-        if !has_form || disks(&scenario).is_empty() || scenario.second_run.is_some() {
+        if !has_form || disks(&scenario).is_empty() || scenario.second_run().is_some() {
             continue;
         }
         let mut edited = scenario.clone();

@@ -101,7 +101,7 @@ fn compared_runs_use_the_same_stream_transport() {
     for (first, expected) in
         [("zab", Transport::Stream), ("zab ttcp", Transport::Tcp), ("raft", Transport::Tcp)]
     {
-        let second = scenario(first).compared_with(bully).second_run.expect("a second run");
+        let second = scenario(first).compared_with(bully).further_runs.remove(0);
         assert_eq!(second.setup.network.transport, expected, "{first}");
     }
 }

@@ -233,7 +233,7 @@ fn a_copy_of_the_code_replays_the_lessons_identically() {
             assert!(scenario.end.is_some(), "{}.script has no `end`", lesson.id);
             let original = run_scenario(&scenario);
             assert!(!original.halted, "a handler fails in {}.script", lesson.id);
-            scenario.second_run = None;
+            scenario.further_runs.clear();
             scenario.setup.protocol = compile(&code).expect("the copy should compile");
             let text = script(&scenario);
             assert!(text.contains(code.trim_end()));

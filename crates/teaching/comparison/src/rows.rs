@@ -105,7 +105,7 @@ fn check(scenario: &Scenario, setup: &Setup, language: Language) -> Result<(), S
         applies_to_both(&it.action, first, setup)
             && !matches!(it.action, Action::AdminCommand { .. } | Action::SetManual(_))
     };
-    let second = scenario.second_run.as_ref().map_or(&scenario.actions, |run| &run.actions);
+    let second = scenario.second_run().map_or(&scenario.actions, |run| &run.actions);
     Err(if setup.protocol.consistency(&setup.parameters).is_none() {
         tr!(language, "{protocol} does not answer reads and writes, so it cannot be compared")
     } else if setup.clients == 0 {

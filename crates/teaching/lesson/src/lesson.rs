@@ -65,7 +65,7 @@ pub(crate) fn select_run<'a>(
     when: &'a str,
     scenario: &'a Scenario,
 ) -> (RunSide, &'a Setup, &'a str) {
-    match (when.strip_prefix(SECOND_RUN_PREFIX), &scenario.second_run) {
+    match (when.strip_prefix(SECOND_RUN_PREFIX), scenario.second_run()) {
         (Some(when), Some(second_run)) => (RunSide::Second, &second_run.setup, when),
         _ => (RunSide::First, &scenario.setup, when),
     }

@@ -48,7 +48,7 @@ impl<'a> LessonPlayer<'a> {
     #[must_use]
     pub fn from_scenario(lesson: &'a Lesson, scenario: &Scenario, performs_actions: bool) -> Self {
         let first = scenario.start();
-        let second = scenario.second_run.as_ref();
+        let second = scenario.second_run();
         let second = second.map(|second_run| Run::new(&second_run.setup, &second_run.actions));
         let end = scenario.end.unwrap_or(Self::DEFAULT_END);
         Self::from_start(lesson, first, second, end.tick, performs_actions)

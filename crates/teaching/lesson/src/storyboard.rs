@@ -20,9 +20,7 @@ impl Storyboard {
     pub fn new(lesson: &Lesson, scenario: &Scenario) -> Self {
         let mut player = LessonPlayer::from_scenario(lesson, scenario, true);
         let steps = player.by_ref().collect();
-        let setups = [&scenario.setup].into_iter();
-        let setups = setups.chain(scenario.second_run.iter().map(|it| &it.setup));
-        let runs = setups.zip(player.runs().iter().map(Run::actions));
+        let runs = scenario.setups().zip(player.runs().iter().map(Run::actions));
         let timelines = runs.map(|(setup, actions)| Timeline::new(setup, actions)).collect();
         Self { lesson: lesson.clone(), steps, timelines }
     }

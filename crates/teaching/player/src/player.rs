@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use quorate_core::{Language, Tick};
 use quorate_lesson::RunSide;
-use quorate_scenario::{Annotation, Scenario, SecondRun};
+use quorate_scenario::{Annotation, FurtherRun, Scenario};
 use quorate_simulator::Verdict;
 
 use crate::lesson::Cause;
@@ -184,7 +184,7 @@ impl Player {
         if let Some(second) = &self.second {
             let Scenario { setup, actions, end, digest, .. } = second.scenario();
             scenario.end = scenario.end.max(end);
-            scenario.second_run = Some(Box::new(SecondRun { setup, actions, digest }));
+            scenario.further_runs = vec![FurtherRun { setup, actions, digest }];
         }
         scenario
     }
@@ -194,7 +194,8 @@ impl Player {
     pub fn unchanged_scenario(&self) -> Scenario {
         let mut scenario = self.scenario();
         scenario.actions.clone_from(&self.first.opened_scenario.actions);
-        if let (Some(second_run), Some(second)) = (&mut scenario.second_run, &self.second) {
+        if let (Some(second_run), Some(second)) = (scenario.further_runs.first_mut(), &self.second)
+        {
             second_run.actions.clone_from(&second.opened_scenario.actions);
         }
         scenario

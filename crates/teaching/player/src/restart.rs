@@ -3,7 +3,7 @@
 use quorate_core::{Text, text};
 use quorate_lesson::RunSide;
 use quorate_scenario::limits::supported_nodes;
-use quorate_scenario::{Scenario, SecondRun};
+use quorate_scenario::{FurtherRun, Scenario};
 use quorate_simulator::{Action, Setup};
 
 use crate::{Player, Session, initial_scenario};
@@ -42,7 +42,7 @@ impl Player {
         let mut scenario = restart(RunSide::First)?;
         if self.is_comparison() {
             let Scenario { setup, actions, .. } = restart(RunSide::Second)?;
-            scenario.second_run = Some(Box::new(SecondRun { setup, actions, digest: None }));
+            scenario.further_runs = vec![FurtherRun { setup, actions, digest: None }];
         }
         match scenario.validation_error() {
             Some(requirement) => Err(requirement.into()),

@@ -56,8 +56,8 @@ pub(crate) fn open_lesson(source: &Source) -> Option<OpenedLesson> {
             );
         }
         Some(exercise) if assignment.lesson.steps.len() == 1 || end.tick >= exercise.start => {
-            scenario.second_run =
-                exercise.scenario(exercise.student_actions(&scenario.actions)).second_run;
+            scenario.further_runs =
+                exercise.scenario(exercise.student_actions(&scenario.actions)).further_runs;
             let opens_at = Some(end.max(Timestamp::at(exercise.start)));
             // A trace digest is valid only for the end time at which it was recorded.
             scenario.digest = scenario.digest.filter(|_| scenario.end == opens_at);

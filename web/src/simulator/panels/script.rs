@@ -51,7 +51,7 @@ impl Draft {
 /// position.
 fn fingerprint(scenario: &Scenario) -> String {
     let mut scenario = Scenario { end: None, digest: None, ..scenario.clone() };
-    scenario.second_run.iter_mut().for_each(|run| run.digest = None);
+    scenario.further_runs.iter_mut().for_each(|run| run.digest = None);
     readable_script(&scenario)
 }
 

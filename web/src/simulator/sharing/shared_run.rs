@@ -37,7 +37,7 @@ pub(super) fn shared_scenario(session: &SessionHandle, includes_attempt: bool) -
     let mut scenario = anonymize(session.player(Player::scenario));
     if let Some(start) = attempt_start(session).filter(|_| !includes_attempt) {
         scenario.actions.retain(|action| action.at < start);
-        if let Some(second_run) = &mut scenario.second_run {
+        for second_run in &mut scenario.further_runs {
             second_run.actions.retain(|action| action.at < start);
         }
         scenario.end = Some(start);

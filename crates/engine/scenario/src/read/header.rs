@@ -11,9 +11,9 @@ use super::value::{
 use crate::custom;
 use crate::error::{BoxedError, ParseWarning, ScenarioError, truncate};
 use crate::error_detail::ErrorDetail;
+use crate::further_run::{FurtherRun, inherited_setup};
 use crate::limits::{CLIENTS_MAX, NODES_MAX, PROTOCOLS_MAX, nodes_max};
 use crate::scenario::Scenario;
-use crate::second_run::{SecondRun, inherited_setup};
 use crate::suggest::similar;
 use crate::token::Token;
 
@@ -318,15 +318,15 @@ impl Headers {
         let Self { first, others } = self;
         let mut versions = others.iter().filter_map(|header| header.engine_version);
         let engine_version = versions.next().or(first.engine_version);
-        let second_run = others.first().map(|second| {
-            let (setup, digest) = (second.setup(), second.digest);
-            Box::new(SecondRun { setup, actions: Vec::new(), digest })
-        });
+        let further_run = |header: &Header| FurtherRun {
+            setup: header.setup(),
+            actions: Vec::new(),
+            digest: header.digest,
+        };
         Scenario {
             engine_version,
             digest: first.digest,
-            second_run,
-            further_setups: others.iter().skip(1).map(Header::setup).collect(),
+            further_runs: others.iter().map(further_run).collect(),
             ..Scenario::new(first.setup())
         }
     }

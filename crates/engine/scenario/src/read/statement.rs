@@ -17,7 +17,6 @@ use crate::token::Token;
 /// Parses the statements of a scenario, which describes one run or several that are compared.
 pub(super) struct StatementParser {
     first: ActionParser,
-    second: Option<ActionParser>,
     further: Vec<ActionParser>,
 }
 
@@ -30,8 +29,7 @@ impl StatementParser {
     pub(super) fn new(scenario: &Scenario) -> Self {
         Self {
             first: ActionParser::new(&scenario.setup),
-            second: scenario.second_run.as_ref().map(|run| ActionParser::new(&run.setup)),
-            further: scenario.further_setups.iter().map(ActionParser::new).collect(),
+            further: scenario.setups().skip(1).map(ActionParser::new).collect(),
         }
     }
 
@@ -62,24 +60,23 @@ impl StatementParser {
             words.next_optional();
             return annotation::read(keyword, at, words, scenario);
         }
-        let second_action_count =
-            scenario.second_run.as_ref().map_or(0, |second_run| second_run.actions.len());
-        if scenario.actions.len().max(second_action_count) >= ACTIONS_MAX {
+        if scenario.longest_schedule() >= ACTIONS_MAX {
             let problem = ErrorDetail::without_input(
                 phrase!("too many actions"),
                 text!("a scenario can have at most {max} actions", max = ACTIONS_MAX),
             );
             return Err(ScenarioError::at(time, problem));
         }
-        let (Some(second), Some(second_run)) = (&mut self.second, &mut scenario.second_run) else {
-            scenario.actions.push(self.first.read(time, at, words)?);
+        let ([second], [second_run]) = (&mut self.further[..], &mut scenario.further_runs[..])
+        else {
+            let shared = self.read_shared(time, at, words)?;
+            for run in &mut scenario.further_runs {
+                run.actions.push(shared.clone());
+            }
+            scenario.actions.push(shared);
             return Ok(());
         };
-        if !self.further.is_empty() {
-            let shared = read_shared(&mut self.first, second, &mut self.further, time, at, words)?;
-            scenario.actions.push(shared.clone());
-            second_run.actions.push(shared);
-        } else if words.next_if(FIRST).is_some() {
+        if words.next_if(FIRST).is_some() {
             scenario.actions.push(self.first.read(time, at, words)?);
         } else if words.next_if(SECOND).is_some() {
             second_run.actions.push(second.read(time, at, words)?);
@@ -104,32 +101,34 @@ impl StatementParser {
         }
         Ok(())
     }
-}
 
-/// Parses an action of three or more runs, which share all of their actions.
-fn read_shared(
-    first: &mut ActionParser,
-    second: &mut ActionParser,
-    further: &mut [ActionParser],
-    time: Token<'_>,
-    at: Timestamp,
-    words: Cursor<'_, '_>,
-) -> Result<ScheduledAction, BoxedError> {
-    let not_shared = || {
-        let problem = ErrorDetail::with_input(
-            phrase!("not every compared run accepts"),
-            text!("with three or more protocols, each action must mean the same in all of them"),
-        );
-        ScenarioError::at(words.peek().unwrap_or(time), problem)
-    };
-    if words.peek().is_some_and(|word| [FIRST, SECOND].contains(&word.text)) {
-        return Err(not_shared());
-    }
-    let shared = first.read(time, at, words)?;
-    for parser in further.iter_mut().chain([second]) {
-        if parser.read(time, at, words).as_ref() != Ok(&shared) {
+    /// Parses an action of a single run, or of three or more, which share all of their actions.
+    fn read_shared(
+        &mut self,
+        time: Token<'_>,
+        at: Timestamp,
+        words: Cursor<'_, '_>,
+    ) -> Result<ScheduledAction, BoxedError> {
+        let not_shared = || {
+            let problem = ErrorDetail::with_input(
+                phrase!("not every compared run accepts"),
+                text!(
+                    "with three or more protocols, each action must mean the same in all of them"
+                ),
+            );
+            ScenarioError::at(words.peek().unwrap_or(time), problem)
+        };
+        if !self.further.is_empty()
+            && words.peek().is_some_and(|word| [FIRST, SECOND].contains(&word.text))
+        {
             return Err(not_shared());
         }
+        let shared = self.first.read(time, at, words)?;
+        for parser in &mut self.further {
+            if parser.read(time, at, words).as_ref() != Ok(&shared) {
+                return Err(not_shared());
+            }
+        }
+        Ok(shared)
     }
-    Ok(shared)
 }

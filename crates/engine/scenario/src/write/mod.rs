@@ -12,12 +12,12 @@ use quorate_simulator::{Action, Network, ScheduledAction, Setup, Timestamp};
 use self::style::{Style, transport};
 use crate::address::sanitize_title;
 use crate::custom::{link_name, with_readable_source};
+use crate::further_run::inherited_setup;
 use crate::read::{
     FIRST, FORMAT_NAME, SECOND, SETTING_NAMES, VERSION, VERSUS, escape_for_link, escape_for_script,
     has_readable_name,
 };
 use crate::scenario::{Annotation, Scenario};
-use crate::second_run::inherited_setup;
 use crate::sites::Sites;
 
 /// Serializes a scenario as one line of URL-safe characters, without its title. The result may be
@@ -156,11 +156,10 @@ pub fn transport_name(value: quorate_core::Transport) -> String {
 fn statements(scenario: &Scenario, style: Style) -> Vec<String> {
     let actions = format_actions(&scenario.actions, &scenario.setup, style);
     let mut statements = vec![header(scenario, style)];
-    if let Some(second_run) = &scenario.second_run {
-        statements.push(other_header(&second_run.setup, second_run.digest, &scenario.setup, style));
-        for setup in &scenario.further_setups {
-            statements.push(other_header(setup, None, &scenario.setup, style));
-        }
+    for run in &scenario.further_runs {
+        statements.push(other_header(&run.setup, run.digest, &scenario.setup, style));
+    }
+    if let Some(second_run) = scenario.second_run() {
         let second_actions = format_actions(&second_run.actions, &second_run.setup, style);
         statements.extend(merge_actions(actions, second_actions, style));
     } else {

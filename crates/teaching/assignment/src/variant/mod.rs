@@ -44,11 +44,9 @@ impl Variant {
     /// Applies the variant to a scenario, including its text and goal.
     pub(crate) fn apply(&self, scenario: &Scenario) -> Result<Scenario> {
         let mut scenario = scenario.clone();
-        let second_run = scenario.second_run.as_deref_mut();
-        let second_run = second_run.map(|run| (&mut run.setup, &mut run.actions));
-        for (setup, actions) in
-            second_run.into_iter().chain([(&mut scenario.setup, &mut scenario.actions)])
-        {
+        let further =
+            scenario.further_runs.iter_mut().map(|run| (&mut run.setup, &mut run.actions));
+        for (setup, actions) in further.chain([(&mut scenario.setup, &mut scenario.actions)]) {
             setup.seed = setup.seed.wrapping_add(self.seed_offset.into());
             *actions = self.actions(actions, setup)?;
         }

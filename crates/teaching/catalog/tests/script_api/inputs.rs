@@ -155,7 +155,7 @@ fn released_scripts_keep_their_own_use_of_the_new_names() {
 fn a_comparison_shares_commands_and_keeps_separate_values() {
     let first = scenario("id=4,5,6~10 admin A find 1 far", RING);
     let mut both = first.clone().compared_with(first.setup.protocol);
-    let second = both.second_run.as_mut().expect("a second run");
+    let second = both.further_runs.first_mut().expect("a second run");
     assert_eq!(second.actions, first.actions);
     second.setup.parameters.initial.set(0, &[]);
     let (_, second) = decode(&link(&both), &[]).expect("a valid link").scenario.split_runs();

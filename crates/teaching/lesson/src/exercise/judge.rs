@@ -4,7 +4,7 @@ use quorate_core::time::SECOND;
 use quorate_core::{Argument, Bugs, Language, PropertyKind, Text, Tick, phrase, text};
 use quorate_scenario::custom::with_named_fields;
 use quorate_scenario::limits::{NODES_MAX, TIME_MAX};
-use quorate_scenario::{ErrorDetail, Scenario, SecondRun, describe_action, link};
+use quorate_scenario::{ErrorDetail, FurtherRun, Scenario, describe_action, link};
 use quorate_simulator::{
     Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp, World,
 };
@@ -154,7 +154,7 @@ impl Exercise {
         let has_bug = !setup.bugs.is_empty()
             || initial_actions.iter().any(|it| matches!(it.action.bug_change(), Some((_, true))));
         let bug_free = Setup { bugs: Bugs::default(), ..setup };
-        let control = scenario.second_run.as_ref().map(|second_run| second_run.setup);
+        let control = scenario.second_run().map(|second_run| second_run.setup);
         let control = control.or((has_bug && goal.requires_violation()).then_some(bug_free));
         let cluster = |setup: &Setup| {
             (setup.protocol.meta().id, setup.protocol.source(), setup.nodes, setup.clients)
@@ -204,9 +204,9 @@ impl Exercise {
         let second_run = self.control.map(|setup| {
             let is_not_bug_toggle = |it: &&ScheduledAction| it.action.bug_change().is_none();
             let actions = actions.iter().filter(is_not_bug_toggle).cloned().collect();
-            Box::new(SecondRun { setup, actions, digest: None })
+            FurtherRun { setup, actions, digest: None }
         });
-        Scenario { actions, second_run, ..Scenario::new(self.setup) }
+        Scenario { actions, further_runs: Vec::from_iter(second_run), ..Scenario::new(self.setup) }
     }
 
     /// Returns the labels of the goal's clauses.
@@ -326,7 +326,7 @@ impl Exercise {
     }
 
     async fn check_control(&self, scenario: &Scenario, until: Tick) -> Option<Rejection> {
-        let control = scenario.second_run.as_ref()?;
+        let control = scenario.second_run()?;
         let control =
             self.replay(Run::new(&control.setup, &control.actions), until, WORK_MAX).await;
         // Stored grades depend only on the protocol's own properties, not on the client history.

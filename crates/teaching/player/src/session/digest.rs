@@ -54,7 +54,7 @@ impl Player {
         };
         let mut digests = self.sessions().map(|it| it.digest_at(end));
         scenario.digest = digests.next().flatten();
-        if let Some(second_run) = &mut scenario.second_run {
+        for second_run in &mut scenario.further_runs {
             second_run.digest = digests.next().flatten();
         }
         scenario
@@ -106,8 +106,10 @@ mod tests {
         let session = open(&format!("1.{first}.n3~vs.{second}~600.end"));
         let mut shared_scenario = session.with_digests(session.scenario());
         assert!(!open(&link(&shared_scenario)).digest_differs());
-        let digest =
-            shared_scenario.second_run.as_mut().and_then(|second_run| second_run.digest.as_mut());
+        let digest = shared_scenario
+            .further_runs
+            .first_mut()
+            .and_then(|second_run| second_run.digest.as_mut());
         *digest.expect("the second run should have a digest") ^= 1;
         assert!(open(&link(&shared_scenario)).digest_differs());
     }

@@ -1,5 +1,4 @@
-//! Side-by-side comparisons, in which two protocols run on the same timeline with the same fault
-//! schedule.
+//! The runs that `vs` adds to a scenario, to compare protocols under the same faults.
 
 use quorate_core::AnyProtocol;
 use quorate_simulator::{Action, Network, NetworkChange, ScheduledAction, Setup};
@@ -9,9 +8,9 @@ use crate::read;
 use crate::scenario::Scenario;
 use crate::write;
 
-/// The second run of a side-by-side comparison.
+/// A run that is compared with the first.
 #[derive(Clone, PartialEq, Debug)]
-pub struct SecondRun {
+pub struct FurtherRun {
     /// The run's setup.
     pub setup: Setup,
     /// The run's actions, in time order.
@@ -40,20 +39,21 @@ impl Scenario {
         let shared_actions =
             self.actions.iter().filter(|it| applies_to_both(&it.action, &self.setup, &setup));
         let second_run =
-            SecondRun { actions: shared_actions.cloned().collect(), setup, digest: None };
-        Self { second_run: Some(Box::new(second_run)), further_setups: Vec::new(), ..self }
+            FurtherRun { actions: shared_actions.cloned().collect(), setup, digest: None };
+        Self { further_runs: vec![second_run], ..self }
     }
 
-    /// Splits a comparison into one scenario per run.
+    /// Splits a side-by-side comparison into one scenario per run.
     #[must_use]
     pub fn split_runs(mut self) -> (Self, Option<Self>) {
-        let second = self.second_run.take().map(|second_run| Self {
-            actions: second_run.actions,
-            end: self.end,
-            engine_version: self.engine_version,
-            digest: second_run.digest,
-            ..Self::new(second_run.setup)
-        });
+        let second =
+            std::mem::take(&mut self.further_runs).into_iter().next().map(|second_run| Self {
+                actions: second_run.actions,
+                end: self.end,
+                engine_version: self.engine_version,
+                digest: second_run.digest,
+                ..Self::new(second_run.setup)
+            });
         (self, second)
     }
 }
