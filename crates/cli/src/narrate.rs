@@ -119,7 +119,7 @@ impl Narrator {
     pub(crate) fn line(&mut self, event: &Event, world: &World) -> Option<Line> {
         // The filters must see every event, including those that are not shown.
         self.message_filter.observe(event);
-        let new_role = self.significance.role_change(event);
+        let new_role = significance::role_change(event);
         let is_selected = self.selection == EventSelection::All
             || self.significance.selects(event, new_role.is_some(), world);
         if !is_selected || self.is_hidden(event) {

@@ -16,8 +16,6 @@ const TIMEOUT_LENGTH: u32 = 24;
 
 #[derive(Default)]
 pub(super) struct Significance {
-    /// The latest role of each node.
-    roles: BTreeMap<NodeId, &'static Role>,
     /// The time of the latest action that delivered a message or fired a timer.
     forced_at: Option<Tick>,
     /// The rules with which a timeout has changed a node's role, by ID.
@@ -39,16 +37,15 @@ pub(super) struct Repeats {
     pub(super) last_text: Text,
 }
 
-impl Significance {
-    /// Returns the node's new role, if the event changed it. Call this for every event.
-    pub(super) fn role_change(&mut self, event: &Event) -> Option<&'static Role> {
-        let role = event.after?.summary?.role;
-        let previous = self.roles.insert(event.location?, role)?;
-        // A node that has led one request merely becomes idle again.
-        let ends_request = previous.is_leader && !previous.has_crown && event.rules.is_empty();
-        (previous.id != role.id && !ends_request).then_some(role)
-    }
+/// Returns the new role of a node that was already running, if the event changed it.
+pub(super) fn role_change(event: &Event) -> Option<&'static Role> {
+    let previous = event.previous_role()?;
+    // A node that has led one request merely becomes idle again.
+    let ends_request = previous.is_leader && !previous.has_crown && event.rules.is_empty();
+    if ends_request { None } else { event.new_role() }
+}
 
+impl Significance {
     /// True if the event is significant. `world` is the state after the event.
     pub(super) fn selects(&mut self, event: &Event, changes_role: bool, world: &World) -> bool {
         let is_forced = self.is_forced(event);

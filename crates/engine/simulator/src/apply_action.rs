@@ -24,21 +24,23 @@ impl World {
     pub(crate) fn apply_action(&mut self, action: &Action, record: &mut Record) {
         self.kernel.count_event();
         self.kernel.digest.word(u64::from(self.kernel.index) << 32 | u64::MAX >> 40);
-        if let Action::ByRole(..) | Action::Isolate(_) = action {
-            let resolved = self.availability().resolve(action);
-            record.begin_action(&self.kernel, resolved.as_ref().ok().and_then(location), action);
-            match resolved {
-                Ok(resolved) => {
-                    self.apply_if_valid(&resolved, record);
-                    record.update_current(|event| event.resolved = Some(Box::new(resolved)));
-                }
-                Err(reason) => record.reject(reason),
+        let needs_resolving = matches!(action, Action::ByRole(..) | Action::Isolate(_));
+        let resolved = needs_resolving.then(|| self.availability().resolve(action));
+        let node = match &resolved {
+            Some(resolved) => resolved.as_ref().ok().and_then(location),
+            None => location(action),
+        };
+        record.begin_action(&self.kernel, node, action);
+        let before = self.snapshot(node, record);
+        match resolved {
+            None => self.apply_if_valid(action, record),
+            Some(Ok(resolved)) => {
+                self.apply_if_valid(&resolved, record);
+                record.update_current(|event| event.resolved = Some(Box::new(resolved)));
             }
-        } else {
-            record.begin_action(&self.kernel, location(action), action);
-            self.apply_if_valid(action, record);
+            Some(Err(reason)) => record.reject(reason),
         }
-        self.finish_event(record);
+        self.finish_event(before, record);
     }
 
     /// Applies an action that names its targets, unless it must be rejected.

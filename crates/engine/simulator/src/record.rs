@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use quorate_core::{
-    Delivery, EntryReport, NodeId, RuleFired, RuleLogging, StableHash, Status, Summary, Text, Tick,
-    TimerCode,
+    Delivery, EntryReport, NodeId, Role, RuleFired, RuleLogging, StableHash, Status, Summary, Text,
+    Tick, TimerCode,
 };
 
 use crate::action::{Action, MessageId, Timestamp};
@@ -46,13 +46,15 @@ pub struct Event {
     pub rejection: Option<Text>,
     /// The violated properties, each as an index and a description.
     pub violations: Vec<(usize, Text)>,
+    /// The node's state before the event. Recorded at [`Detail::Steps`] and above.
+    pub before: Option<NodeSnapshot>,
     /// The node's state after the event. Recorded at [`Detail::Steps`] and above.
     pub after: Option<NodeSnapshot>,
     /// What an action did to the nodes and links. Recorded at [`Detail::Steps`] and above.
     pub availability: Option<Rc<AvailabilityChange>>,
 }
 
-/// A node's state immediately after an event.
+/// A node's state between two events.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeSnapshot {
     /// The node's role and epoch, or `None` if it is down.
@@ -233,6 +235,11 @@ impl Record {
         }
     }
 
+    /// The location of the current event, if it is being recorded.
+    pub(crate) fn location(&self) -> Option<NodeId> {
+        self.current.as_ref()?.location
+    }
+
     /// Records why the current action has no effect.
     pub(crate) fn reject(&mut self, reason: Text) {
         self.update_current(|event| event.rejection = Some(reason));
@@ -280,6 +287,7 @@ impl Event {
             delivered: Vec::new(),
             rejection: None,
             violations: Vec::new(),
+            before: None,
             after: None,
             availability: None,
         }
@@ -290,6 +298,19 @@ impl Event {
     pub fn resolved_action(&self) -> Option<&Action> {
         let EventKind::Action(action) = &self.kind else { return None };
         Some(self.resolved.as_deref().unwrap_or(action))
+    }
+
+    /// The node's role before the event, or `None` if it was down.
+    #[must_use]
+    pub fn previous_role(&self) -> Option<&'static Role> {
+        Some(self.before?.summary?.role)
+    }
+
+    /// The role that the node took in this event. A node that starts takes its first role.
+    #[must_use]
+    pub fn new_role(&self) -> Option<&'static Role> {
+        let role = self.after?.summary?.role;
+        self.previous_role().is_none_or(|previous| previous.id != role.id).then_some(role)
     }
 
     /// The rule that best describes the event: the last one with the highest [`significance`].

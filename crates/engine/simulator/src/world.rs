@@ -448,26 +448,32 @@ impl World {
             };
             if !self.defer_if_paused(entry) && !self.skip_slot_if_busy(entry.event) {
                 self.kernel.count_event();
+                let before = self.snapshot(self.node_of(entry.event), record);
                 self.handle(entry.event, record);
                 self.kernel.index += u32::from(!is_expedited);
-                self.finish_event(record);
+                self.finish_event(before, record);
             }
         }
         steps_max
     }
 
-    /// Defers an event if its node is paused. Returns true if the event was deferred.
-    fn defer_if_paused(&mut self, entry: Entry) -> bool {
-        let node = match entry.event {
-            PendingEvent::Delivery(slot) => self.network.in_flight[slot].id.to,
+    /// The node at which an event occurs, or the client that receives a message.
+    fn node_of(&self, event: PendingEvent) -> Option<NodeId> {
+        match event {
+            PendingEvent::Delivery(slot) => Some(self.network.in_flight[slot].id.to),
             PendingEvent::Timer(node, _)
             | PendingEvent::Write(node)
-            | PendingEvent::Disconnect(node, _) => node,
-            PendingEvent::Boot(_)
-            | PendingEvent::ClientTimeout(_)
+            | PendingEvent::Boot(node)
+            | PendingEvent::Disconnect(node, _) => Some(node),
+            PendingEvent::ClientTimeout(_)
             | PendingEvent::Workload(_)
-            | PendingEvent::ProbeSlot => return false,
-        };
+            | PendingEvent::ProbeSlot => None,
+        }
+    }
+
+    /// Defers an event if its node is paused. Returns true if the event was deferred.
+    fn defer_if_paused(&mut self, entry: Entry) -> bool {
+        let Some(node) = self.node_of(entry.event) else { return false };
         let paused = !node.is_client() && self.nodes.status(node) == Status::Paused;
         if paused && !self.is_dropped(entry.event) {
             let host = self.nodes.host_mut(node);
@@ -581,20 +587,25 @@ impl World {
         }
     }
 
-    /// Finishes the current event and records the node's resulting state.
-    pub(crate) fn finish_event(&mut self, record: &mut Record) {
+    /// A node's state, if the record keeps it.
+    pub(crate) fn snapshot(&self, node: Option<NodeId>, record: &Record) -> Option<NodeSnapshot> {
+        // A rejected action may refer to a node that does not exist.
+        let node =
+            node.filter(|node| record.detail >= Detail::Steps && self.nodes.contains(*node))?;
+        let process = self.nodes.process(node);
+        Some(NodeSnapshot { summary: process.node.summary(), status: process.status })
+    }
+
+    /// Finishes the current event, and records its node's state on both sides of it.
+    pub(crate) fn finish_event(&mut self, before: Option<NodeSnapshot>, record: &mut Record) {
         self.record_missed_deadlines(record);
         self.account_for_sent_messages();
         self.recheck_stability();
-        if record.detail >= Detail::Steps {
-            record.update_current(|event| {
-                // A rejected action may refer to a node that does not exist.
-                let node = event.location.filter(|location| self.nodes.contains(*location));
-                let process = node.map(|node| self.nodes.process(node));
-                event.after = process
-                    .map(|it| NodeSnapshot { summary: it.node.summary(), status: it.status });
-            });
-        }
+        let after = self.snapshot(record.location(), record);
+        record.update_current(|event| {
+            event.before = before;
+            event.after = after;
+        });
         record.end();
     }
 

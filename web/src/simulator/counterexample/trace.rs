@@ -1,6 +1,6 @@
 //! Reduces the events of a failing run to a short list of steps.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::iter::successors;
 
 use quorate_core::{Language, Meta, NodeId, Tick, tr};
@@ -153,14 +153,9 @@ fn key_events(record: &Record, bug: Option<u64>, violation: Option<u64>) -> BTre
     let causes = successors(violation, |number| Some(record.find(*number)?.cause));
     let mut key: BTreeSet<u64> = causes.take(CAUSES_MAX).chain(bug).collect();
 
-    let mut roles = BTreeMap::new();
     for event in &record.events {
-        let changes_role = match event.after.and_then(|after| after.summary) {
-            Some(summary) => roles.insert(event.location, summary.role.id) != Some(summary.role.id),
-            None => false,
-        };
         let is_input = matches!(event.kind, EventKind::Action(_) | EventKind::ClientTimeout);
-        if changes_role || event.has_marker() || is_input {
+        if event.new_role().is_some() || event.has_marker() || is_input {
             key.insert(event.number);
         }
     }
