@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_core::{Mark, Meta, NodeId};
+use quorate_core::{Mark, Meta, NodeId, Summary};
 use quorate_simulator::{Action, Event, EventKind, Packet, RandomStream, World};
 
 use crate::coverage::{input_hash, packet_kind};
@@ -26,14 +26,15 @@ pub(super) struct Observation<'a> {
 
 /// Tracks role changes and event frequencies during a run.
 pub(super) struct Observer {
-    /// For each node, the number of events since its last role change.
-    role_ages: Vec<Option<u32>>,
+    /// The latest summary of each node, and the number of events since its last role change.
+    /// `Event::before` would also reveal the crash of a group, and so change what each seed finds.
+    nodes: Vec<(Option<Summary>, Option<u32>)>,
     occurrences: BTreeMap<(u64, Option<u64>, bool), u64>,
 }
 
 impl Observer {
     pub(super) fn new(nodes: u16) -> Self {
-        Self { role_ages: vec![None; nodes.into()], occurrences: BTreeMap::new() }
+        Self { nodes: vec![(None, None); nodes.into()], occurrences: BTreeMap::new() }
     }
 
     /// Records an event. Returns `None` if the event was not handled by a running node.
@@ -43,9 +44,11 @@ impl Observer {
         world: &World,
     ) -> Option<Observation<'a>> {
         let node = event.location.filter(|location| !location.is_client())?;
-        let after = event.after?.summary.filter(|_| !matches!(event.kind, EventKind::Lost(_)))?;
-        let role_age = self.role_ages.get_mut(node.index())?;
-        let changes_role = event.new_role().is_some();
+        let after = event.after?.summary;
+        let (summary, role_age) = self.nodes.get_mut(node.index())?;
+        let before = std::mem::replace(summary, after);
+        let after = after.filter(|_| !matches!(event.kind, EventKind::Lost(_)))?;
+        let changes_role = before.is_none_or(|before| before.role.id != after.role.id);
         let resets_role_age = changes_role && !matches!(event.kind, EventKind::Booted);
         *role_age = if resets_role_age { Some(0) } else { role_age.map(|age| age + 1) };
         let output = event.sent.first().map(|sent| packet_kind(&sent.packet));
