@@ -42,7 +42,8 @@ fn check_reports_verdict_and_witness() {
     assert_eq!(report["linearizable"], false);
     assert_eq!(report["witness"]["impossible"]["call"], "read -> 2");
     assert_eq!(report["witness"]["impossible"]["returned"], 4);
-    let unknown = check(&log("1"), &[&jepsen[..], &["--max-steps", "1"]].concat());
+    // A value that is written twice needs a search.
+    let unknown = check(&log("1").repeat(2), &[&jepsen[..], &["--max-steps", "1"]].concat());
     let report = parse_json_output(&unknown, &keys);
     assert_eq!(unknown.status.code(), Some(3), "{report}");
     assert!(report["linearizable"].is_null() && report["witness"].is_null(), "{report}");

@@ -118,8 +118,36 @@ impl<M: Model> Search<M> {
         };
         if search.partition.shortcuts == Shortcuts::On {
             search.defer_equivalents();
+            search.try_zone_order();
         }
         search
+    }
+
+    /// Ends the search if the zone test has decided it. That test knows only values and real time,
+    /// so its order must also agree with the model and with each process's own order.
+    fn try_zone_order(&mut self) {
+        let Some(order) = self.partition.unique_values.zone_order.take() else { return };
+        let mut is_placed = vec![false; self.partition.operations.len()];
+        let mut frames = Vec::new();
+        let mut state = INITIAL_STATE;
+        for &number in &order {
+            let operation = self.partition.operations[number as usize];
+            let (next, output) = self.partition.interned_model.apply(state, operation.input);
+            let is_too_early = is_placed.get(operation.predecessor as usize) == Some(&false);
+            if is_too_early || operation.output != NO_INDEX && operation.output != output {
+                return;
+            }
+            is_placed[number as usize] = true;
+            frames.push(Frame { operation: number, state, forced: true });
+            state = next;
+        }
+        let is_complete = is_placed[..self.partition.completed_count].iter().all(|placed| *placed);
+        let is_refuted = self.partition.unique_values.impossible_response.is_some();
+        if is_complete || is_refuted {
+            self.result = Some(!is_refuted);
+            self.stack = frames;
+            self.longest = order;
+        }
     }
 
     /// Unlinks each open operation that cannot be tried before its [`Operation::equivalent`].

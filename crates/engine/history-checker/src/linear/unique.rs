@@ -3,6 +3,11 @@
 //! A unique value never returns once it is overwritten, so its write and its reads are adjacent in
 //! every linearization. The search would discover this only by backtracking through all orders of
 //! the concurrent writes.
+//!
+//! If every value is unique, no search is needed. This is the zone test of Gibbons and Korach,
+//! "Testing Shared Memories" (1997), which takes O(n log n) time.
+
+use quorate_core::CompactSort;
 
 use super::interned::NO_INDEX;
 use super::partition::{Operation, OperationEvent};
@@ -16,6 +21,9 @@ pub(super) struct UniqueValues {
     /// For each unique value, its last read, or `NO_INDEX`. Only the responses before
     /// `impossible_response` count, so that the search still finds a valid order up to there.
     last_reads: Vec<u32>,
+    /// If no value is written twice, an order of the operations that explains every response before
+    /// `impossible_response`.
+    pub(super) zone_order: Option<Vec<u32>>,
 }
 
 impl UniqueValues {
@@ -27,6 +35,7 @@ impl UniqueValues {
         for write in operations.iter().filter(|operation| !operation.is_read_only) {
             writes[write.value as usize] += 1;
         }
+        let has_repeated_value = writes.iter().any(|count| *count > 1);
         let is_unique: Vec<bool> = writes.into_iter().map(|count| count == 1).collect();
 
         let impossible_response = first_conflict(operations, events, &is_unique);
@@ -41,7 +50,9 @@ impl UniqueValues {
                 *last_read = event.operation;
             }
         }
-        Self { impossible_response, last_reads }
+        let zone_order =
+            if has_repeated_value { None } else { zone_order(operations, explained, &is_unique) };
+        Self { impossible_response, last_reads, zone_order }
     }
 
     /// The read that must be linearized before this value is overwritten, or `NO_INDEX`.
@@ -54,8 +65,35 @@ impl UniqueValues {
 /// starting at 1.
 #[derive(Clone, Copy)]
 struct Group {
+    value: usize,
     first_response: u32,
     last_invocation: u32,
+}
+
+/// Orders the operations of events that have no conflict. A group's *zone* lies between its first
+/// response and its last invocation, and a group that must precede another has the earlier zone.
+fn zone_order(
+    operations: &[Operation],
+    events: &[OperationEvent],
+    is_unique: &[bool],
+) -> Option<Vec<u32>> {
+    let mut zone_starts = vec![None; is_unique.len()];
+    for group in groups(operations, events, is_unique)? {
+        zone_starts[group.value] = Some(group.first_response.min(group.last_invocation));
+    }
+
+    // A read counts once it has returned, and a write also once a read has returned its value.
+    let mut order = Vec::new();
+    for event in events {
+        let operation = operations[event.operation as usize];
+        if operation.is_read_only == event.is_response
+            && let Some(zone_start) = zone_starts[operation.value as usize]
+        {
+            order.push((zone_start, operation.is_read_only, event.operation));
+        }
+    }
+    order.compact_sort_by(Ord::cmp);
+    Some(order.into_iter().map(|(.., operation)| operation).collect())
 }
 
 /// Returns the position of the last event in the shortest prefix that has a conflict.
@@ -98,7 +136,8 @@ fn groups(
     let mut write_invocations = vec![None; is_unique.len()];
     let mut group_indices = vec![None; is_unique.len()];
     // The initial value is written before the first event.
-    let mut groups = vec![Group { first_response: 0, last_invocation: 0 }];
+    let mut groups =
+        vec![Group { value: INITIAL_VALUE as usize, first_response: 0, last_invocation: 0 }];
     write_invocations[INITIAL_VALUE as usize] = Some(0);
     group_indices[INITIAL_VALUE as usize] = Some(0);
 
@@ -115,13 +154,13 @@ fn groups(
         let write_invocation = write_invocations[value]?;
         let invocation = invocations[number];
         if !is_unique[value] {
-            groups.push(Group { first_response: time, last_invocation: invocation });
+            groups.push(Group { value, first_response: time, last_invocation: invocation });
         } else if let Some(index) = group_indices[value] {
             groups[index].last_invocation = groups[index].last_invocation.max(invocation);
         } else {
             group_indices[value] = Some(groups.len());
             let last_invocation = invocation.max(write_invocation);
-            groups.push(Group { first_response: time, last_invocation });
+            groups.push(Group { value, first_response: time, last_invocation });
         }
     }
     Some(groups)

@@ -116,6 +116,39 @@ fn deferring_timeouts_changes_only_the_number_of_steps_for_any_seed() {
 }
 
 #[test]
+fn the_zone_test_agrees_with_the_search_for_any_seed() {
+    let key = Key::X;
+    let input = prop_oneof![Just(Operation::Get { key }), Just(Operation::Set { key, value: 0 })];
+    let wrong_output = prop::option::of(0_i64..20).prop_map(OperationResult::Value);
+    let histories = (plans(20, 5, input, wrong_output), any::<bool>());
+    let config =
+        Config { cases: cases(1_000, 20_000), failure_persistence: None, ..Config::default() };
+    // The numbers of histories that were refuted, and accepted, without a single step.
+    let decided = [Cell::new(0), Cell::new(0)];
+    let result = TestRunner::new(config).run(&histories, |(mut plans, has_distinct_times)| {
+        for (value, plan) in (0..).zip(&mut plans) {
+            if let Operation::Set { .. } = plan.input {
+                plan.input = Operation::Set { key, value };
+                plan.wrong_output = None;
+            }
+        }
+        let history = execute(&Store::default(), &plans, has_distinct_times);
+        let fast = check(Store::default(), &history, Bounds::default());
+        let simple =
+            Check::without_shortcuts(Store::default(), &history, Bounds::default()).finish();
+        if fast.steps == 0 && simple.steps > 0 {
+            decided[usize::from(fast.verdict == Verdict::Yes)].update(|count| count + 1);
+        }
+        prop_assert_eq!(fast.verdict, simple.verdict);
+        let invalid_call = |report: ConsistencyReport<Key>| report.contradiction?.invalid_call;
+        prop_assert_eq!(invalid_call(fast), invalid_call(simple));
+        Ok(())
+    });
+    result.expect("the verdicts should agree");
+    assert!(decided.iter().all(|count| count.get() > 50), "{decided:?}");
+}
+
+#[test]
 fn shortcuts_change_neither_the_verdict_nor_the_invalid_response_for_any_seed() {
     let key = Key::X;
     let input = prop_oneof![
