@@ -6,6 +6,7 @@
 use std::collections::VecDeque;
 
 use crate::{Command, KeyValue, NodeId, OperationResult, RequestId, SortedMap, StableHash};
+use crate::{Digest, Unhashed};
 
 /// The placeholder client ID for commands in a node's initial log. This client has no session and
 /// never waits for a response.
@@ -20,6 +21,7 @@ const CACHED_RESULTS_MAX: usize = 8;
 pub struct StateMachine {
     store: KeyValue,
     sessions: SortedMap<NodeId, Session>,
+    fingerprint: Unhashed<u64>,
 }
 
 /// A client's most recent results, sorted by sequence number.
@@ -58,14 +60,15 @@ impl Session {
         }
     }
 
-    fn insert(&mut self, sequence: u32, result: OperationResult) {
+    /// Caches a result. Returns the entry that it has replaced or evicted, if any.
+    fn insert(&mut self, sequence: u32, result: OperationResult) -> Option<(u32, OperationResult)> {
         match self.find(sequence) {
-            Ok(index) => self.results[index].1 = result,
+            Ok(index) => {
+                return Some(std::mem::replace(&mut self.results[index], (sequence, result)));
+            }
             Err(index) => self.results.insert(index, (sequence, result)),
         }
-        if self.results.len() > CACHED_RESULTS_MAX {
-            self.results.pop_front();
-        }
+        if self.results.len() > CACHED_RESULTS_MAX { self.results.pop_front() } else { None }
     }
 }
 
@@ -79,10 +82,23 @@ impl StateMachine {
 
     /// Applies a command and caches the result.
     pub fn apply(&mut self, command: &Command) -> OperationResult {
+        let key = command.operation.key();
+        let previous = self.store.get(key);
         let result = self.store.apply(&command.operation);
-        if command.id.client != NO_CLIENT {
-            let session = self.sessions.get_or_insert_with(command.id.client, Session::default);
-            session.insert(command.id.sequence, result);
+        let current = self.store.get(key);
+        if current != previous {
+            for value in [previous, current].into_iter().flatten() {
+                *self.fingerprint ^= Digest::of(&(key, value));
+            }
+        }
+
+        let RequestId { client, sequence } = command.id;
+        if client != NO_CLIENT {
+            let session = self.sessions.get_or_insert_with(client, Session::default);
+            let removed = session.insert(sequence, result);
+            for entry in removed.into_iter().chain([(sequence, result)]) {
+                *self.fingerprint ^= Digest::of(&(client, entry));
+            }
         }
         result
     }
@@ -95,18 +111,18 @@ impl StateMachine {
         &mut self,
         command: &Command,
     ) -> Result<OperationResult, Option<OperationResult>> {
-        let Some(session) = self.sessions.get_mut(&command.id.client) else {
-            return Ok(self.apply(command));
-        };
-        match session.lookup(command.id.sequence) {
-            RequestStatus::New => {
-                let result = self.store.apply(&command.operation);
-                session.insert(command.id.sequence, result);
-                Ok(result)
-            }
+        match self.lookup(command.id) {
+            RequestStatus::New => Ok(self.apply(command)),
             RequestStatus::Applied(result) => Err(Some(result)),
             RequestStatus::Evicted => Err(None),
         }
+    }
+
+    /// A hash of the store and the sessions. Each command updates it, so that a monitor can compare
+    /// states after every slot, however many keys and clients there are.
+    #[must_use]
+    pub const fn fingerprint(&self) -> u64 {
+        self.fingerprint.0
     }
 
     /// The store.
@@ -128,6 +144,22 @@ impl StateMachine {
 mod tests {
     use super::*;
     use crate::{Key, Operation};
+
+    #[test]
+    fn fingerprint_depends_only_on_the_state() {
+        let after = |values: &[i64]| {
+            let mut machine = StateMachine::default();
+            for (sequence, &value) in (1..).zip(values) {
+                let id = RequestId { client: NodeId::client(0), sequence };
+                machine.apply(&Command { id, operation: Operation::Set { key: Key::X, value } });
+            }
+            machine
+        };
+        // The first result has left the cache, and the second has not.
+        let machine = after(&[1, 2, 3, 4, 5, 6, 7, 8, 9]);
+        assert_eq!(machine.fingerprint(), after(&[0, 2, 3, 4, 5, 6, 7, 8, 9]).fingerprint());
+        assert_ne!(machine.fingerprint(), after(&[1, 0, 3, 4, 5, 6, 7, 8, 9]).fingerprint());
+    }
 
     #[test]
     fn session_caches_recent_results() {

@@ -1,7 +1,7 @@
 //! An independent replay of the committed log, used as the reference for checking snapshots and
 //! reads.
 
-use quorate_core::{Digest, Key, KeyValue, RequestStatus, SharedVec, StateMachine};
+use quorate_core::{Key, KeyValue, RequestStatus, SharedVec, StateMachine};
 
 use crate::state::configuration::Configuration;
 use crate::state::extensions::Snapshot;
@@ -43,7 +43,7 @@ impl ReferenceStateMachine {
             Payload::Command(_) | Payload::NoOp => {}
         }
         let store = self.machine.store().clone();
-        let digest = Digest::of(&self.machine);
+        let digest = self.machine.fingerprint();
         self.states.push(AppliedState { term: entry.term, configuration, store, digest });
     }
 
@@ -57,7 +57,7 @@ impl ReferenceStateMachine {
         self.state(snapshot.last.index).is_some_and(|state| {
             state.term == snapshot.last.term
                 && state.configuration.unwrap_or(initial) == snapshot.configuration
-                && state.digest == Digest::of(&snapshot.state_machine)
+                && state.digest == snapshot.state_machine.fingerprint()
         })
     }
 

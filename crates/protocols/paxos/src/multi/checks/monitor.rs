@@ -6,9 +6,9 @@
 use std::ops::RangeInclusive;
 
 use quorate_core::{
-    Cluster, Command, DeliveredContent, Digest, FaultState, LivenessGoal, NodeId, NodeSet,
-    Observation, Operation, Outcome, PropertyReport, RequestId, SharedVec, SortedMap, StableHash,
-    StateMachine, Text, Unhashed, text,
+    Cluster, Command, DeliveredContent, FaultState, LivenessGoal, NodeId, NodeSet, Observation,
+    Operation, Outcome, PropertyReport, RequestId, SharedVec, SortedMap, StableHash, StateMachine,
+    Text, Unhashed, text,
 };
 
 use crate::multi::checks::assumptions::has_quorums;
@@ -336,7 +336,7 @@ impl Monitor {
                     self.config.members.apply_change(node, joins, first, cluster.len());
                 }
             }
-            self.state_digests.push(Digest::of(&self.state));
+            self.state_digests.push(self.state.fingerprint());
         }
     }
 
@@ -401,11 +401,15 @@ impl Monitor {
             is_replayable && (before + 1..=after).all(|slot| server.decisions.contains(slot));
         let expected = if is_complete { None } else { self.state_after(after) };
         let record = self.server_mut(node);
+        let actual = server.state_machine.fingerprint();
+        let is_as_replayed = record.state.fingerprint() == actual;
         let differs = match expected {
-            Some(expected) => expected != Digest::of(&server.state_machine),
-            None => is_replayable && record.state != server.state_machine,
+            Some(expected) => expected != actual,
+            None => is_replayable && !is_as_replayed,
         };
-        record.state = server.state_machine.clone();
+        if !is_as_replayed {
+            record.state = server.state_machine.clone();
+        }
         if differs {
             report.violated(
                 property::R3,
