@@ -67,6 +67,10 @@ const RANGES: &[(u64, u64)] = &[
     (100, 200),
 ];
 
+/// The message delay and disk latency that reproduce the paper's LAN, in microseconds.
+const FITTED_DELAY: (Tick, Tick) = (600, 1_400);
+const FITTED_DISK: (Tick, Tick) = (500, 4_500);
+
 /// The `raft-election` experiment.
 pub(crate) static RAFT_ELECTION: Experiment = Experiment {
     id: "raft-election",
@@ -98,12 +102,12 @@ pub(crate) static RAFT_ELECTION: Experiment = Experiment {
         Setting {
             id: "delay",
             label: phrase!("Message delay (microseconds)"),
-            domain: Domain::Range(0..=1_000_000, (600, 1_400)),
+            domain: Domain::Range(0..=1_000_000, FITTED_DELAY),
         },
         Setting {
             id: "disk",
             label: phrase!("Disk write latency (microseconds)"),
-            domain: Domain::Range(0..=1_000_000, (500, 4_500)),
+            domain: Domain::Range(0..=1_000_000, FITTED_DISK),
         },
         Setting {
             id: "grain",
@@ -222,11 +226,12 @@ impl RaftElectionPlan {
         run.apply_action(Action::Crash(Group::one(old_leader)), &mut record);
         Some(run_election(&mut run, term)?.milliseconds(|elected| elected.announced_at - crash))
     }
-}
 
-/// Returns the published results for a timeout range.
-fn published(range: (u64, u64)) -> Option<&'static PublishedElection> {
-    FIGURE_16.iter().find(|election| election.range == range)
+    /// The published results for a timeout range. They say nothing about another network or disk.
+    fn published(&self, range: (u64, u64)) -> Option<&'static PublishedElection> {
+        let is_as_published = self.delay == FITTED_DELAY && self.disk == FITTED_DISK;
+        FIGURE_16.iter().find(|election| is_as_published && election.range == range)
+    }
 }
 
 impl Plan for RaftElectionPlan {
@@ -247,7 +252,7 @@ impl Plan for RaftElectionPlan {
             vec![Cell::Count(range.0), Cell::Count(range.1), Cell::Count(samples.len() as u64)];
         row.extend(QUANTILE_LEVELS.iter().map(|level| Cell::from(times.quantile(*level))));
         row.push(times.mean().into());
-        let paper = published(range);
+        let paper = self.published(range);
         let quantile = |index| paper.and_then(|paper| paper.quantile(index));
         row.extend((0..QUANTILE_LEVELS.len()).map(|index| Cell::from(quantile(index))));
         row.push(paper.and_then(PublishedElection::mean).into());
@@ -280,7 +285,9 @@ impl Plan for RaftElectionPlan {
             y_axis: labels::CDF_AXIS,
             series: cases
                 .into_iter()
-                .flat_map(|(group, (range, samples))| series(group, range, samples))
+                .flat_map(|(group, (range, samples))| {
+                    series(group, range, samples, self.published(range))
+                })
                 .collect(),
         });
         chart.collect()
@@ -292,6 +299,7 @@ fn series(
     group: usize,
     range: (u64, u64),
     samples: &[Option<Sample>],
+    published: Option<&'static PublishedElection>,
 ) -> impl Iterator<Item = Series> {
     let times = Distribution::from_samples(samples);
     let name = text!("{min}–{max} ms", min = range.0, max = range.1);
@@ -302,7 +310,7 @@ fn series(
         group,
         points: times.curve(),
     };
-    let paper = published(range).map(|paper| Series {
+    let paper = published.map(|paper| Series {
         name,
         origin: Origin::Published,
         stroke: Stroke::Dots,
