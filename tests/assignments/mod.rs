@@ -20,6 +20,7 @@ mod owners;
 mod review;
 mod spreadsheet_edits;
 mod spreadsheet_mistakes;
+mod typed_defaults;
 mod unassigned;
 mod uploads;
 mod variants;

@@ -96,12 +96,15 @@ fn the_simulator_sends_three_protocols_to_the_comparison() {
 
 #[test]
 fn free_play_hands_its_faults_to_all_five_protocols() {
-    let page = PageBuilder::new("#/lab?s=1.raft.n3.c1.x1.w0~1000.crash.L~1100.end").open();
+    let page =
+        PageBuilder::new("#/lab?s=1.raft.n3.c1.x1.w0~10.fire.A.election~1000.crash.L~1100.end")
+            .open();
     page.select("#protocol-menu").click();
     page.find("menuitem", "Compare all five").click();
     page.wait_until("five rows", "return document.querySelectorAll('.client-play').length == 5");
     assert!(page.url().contains("#/compare?s=1.raft.n3"), "{}", page.url());
     assert!(page.url().contains("1000.crash.L"), "{}", page.url());
+    assert!(page.select(".compare-page .is-warning").text().ends_with(": fire A election."));
 }
 
 #[test]

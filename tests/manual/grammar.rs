@@ -87,6 +87,8 @@ const SCENARIO_LIMITS: &[Limit<'_>] = &[
         "集群视图中逐个绘制的节点数",
     ),
     (limits::CLIENTS_MAX as u64, "Clients", "客户端数"),
+    (limits::RATE_MAX as u64, "Requests per second in a probe", "探测每秒的请求数"),
+    (limits::PROBE_KEYS_MAX as u64, "Keys in a probe", "探测使用的键数"),
     (limits::ACTIONS_MAX as u64, "Actions", "操作数量"),
     (
         limits::AFFECTED_LINKS_MAX as u64,

@@ -68,6 +68,6 @@ action_kinds! {
     DeliverNow(_), Drop(_), DelayMessage(..), Duplicate(_),
     DeliverMatching(_), FaultMatching(..), AddRule(_), ClearRules(_), SetManual(_),
     // `hunt` draws neither sites nor probes. The tests of `quorate-comparison` do.
-    LoopMarker | Site { .. } | Probe(_),
+    LoopMarker | Site { .. } | Leader(_) | Probe(_),
     SetParameter(..), SetNodeParameter { .. }, SetBug(..), SetNodeBug { .. },
 }

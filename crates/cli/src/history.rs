@@ -38,13 +38,11 @@ pub(crate) fn write_native(world: &World, write: &mut dyn FnMut(&str)) {
     }
 }
 
-/// Returns the operations of all clients in invocation order, each paired with its client's index.
+/// Returns the operations of all clients in invocation order, each paired with its session's index.
 fn operations(world: &World) -> Vec<(usize, ClientOperation)> {
-    let client_operations = |(client, it): (usize, &quorate_simulator::Client)| {
-        it.operations().iter().map(move |operation| (client, *operation)).collect::<Vec<_>>()
-    };
-    let mut operations: Vec<_> =
-        world.clients().iter().enumerate().flat_map(client_operations).collect();
+    let all = world.clients().iter().flat_map(|client| client.operations().iter());
+    let mut operations =
+        Vec::from_iter(all.map(|operation| (operation.command.id.client.index(), *operation)));
     operations.sort_by_key(|(_, operation)| operation.invoked);
     operations
 }
@@ -82,7 +80,7 @@ fn line(operation: &ClientOperation) -> HistoryRecord {
 
 /// Returns an operation's completion time and outcome. A redirect does not complete the operation.
 fn returned(operation: &ClientOperation) -> Option<(Tick, Outcome)> {
-    operation.returned.filter(|(_, outcome)| !matches!(outcome, Outcome::Redirect(_)))
+    operation.recorded_response().filter(|(_, outcome)| !matches!(outcome, Outcome::Redirect(_)))
 }
 
 /// An invocation or a completion. At equal timestamps, a completion sorts before the invocations,
@@ -133,7 +131,9 @@ fn emit_events(world: &World, emit: &mut dyn FnMut(&HistoryEvent<'_>) -> bool) {
         }));
     }
     events.sort_unstable();
-    let mut process_ids: Vec<usize> = (0..world.clients().len()).collect();
+    let sessions =
+        operations.iter().map(|(session, _)| session + 1).fold(world.clients().len(), usize::max);
+    let mut process_ids: Vec<usize> = (0..sessions).collect();
     let mut next_process_id = process_ids.len();
     let mut pending_operations: BTreeMap<usize, usize> = BTreeMap::new();
     for EventSortKey { at, position, is_completion, .. } in events {

@@ -14,7 +14,9 @@ use quorate_catalog::{
 use quorate_core::{AnyProtocol, ProtocolSource, tr};
 use quorate_scenario::custom::{protocol_names, without_source};
 use quorate_scenario::limits::{LINK_CHARACTERS_MAX, SCRIPT_BYTES_MAX};
-use quorate_scenario::{Scenario, compressed, decode, did_you_mean, scenario_text, similar};
+use quorate_scenario::{
+    Scenario, compressed, decode_comparison, did_you_mean, scenario_text, similar,
+};
 
 use crate::arguments::{GlobalOptions, language};
 use crate::error::abbreviate;
@@ -86,8 +88,18 @@ impl ScenarioSource {
         is_builtin(&self.scenario)
     }
 
+    /// Reads the scenario. Only one that lists rows to compare keeps its typed settings.
     pub(crate) fn read(&self, globals: &GlobalOptions) -> Result<Scenario, CliError> {
-        let Some(path) = &self.code else { return scenario(&self.scenario, globals) };
+        let mut scenario = self.read_comparison(globals)?;
+        if scenario.second_run().is_none() || scenario.has_lesson() {
+            scenario.forget_typed_settings();
+        }
+        Ok(scenario)
+    }
+
+    /// Reads the scenario with its typed settings.
+    pub(crate) fn read_comparison(&self, globals: &GlobalOptions) -> Result<Scenario, CliError> {
+        let Some(path) = &self.code else { return scenario_with(&self.scenario, None, globals) };
         let protocol = match &self.lab {
             Some(lab) => crate::lab::load(lab, path)?,
             None => scenario(path, globals)?.setup.protocol,
@@ -143,10 +155,12 @@ fn is_builtin(argument: &str) -> bool {
 
 /// Loads the scenario that an argument refers to.
 pub(crate) fn scenario(argument: &str, globals: &GlobalOptions) -> Result<Scenario, CliError> {
-    scenario_with(argument, None, globals)
+    let mut scenario = scenario_with(argument, None, globals)?;
+    scenario.forget_typed_settings();
+    Ok(scenario)
 }
 
-/// Like [`scenario`]. If `code` is given, it replaces the code of the scenario's custom protocol.
+/// Like [`scenario`], with the typed settings. If `code` is given, it replaces the code of the scenario's custom protocol.
 fn scenario_with(
     argument: &str,
     code: Option<&'static dyn AnyProtocol>,
@@ -236,8 +250,8 @@ fn parse(
     let code = code.map(|code| custom::with_checker_of(text, code)).transpose()?;
     let protocols: Vec<_> = PROTOCOLS.iter().copied().chain(code).collect();
     let text = &if code.is_some() { as_custom(text) } else { text.to_owned() };
-    let decoded =
-        decode(text, &protocols).map_err(|error| CliError::in_scenario(&error, file, text))?;
+    let decoded = decode_comparison(text, &protocols)
+        .map_err(|error| CliError::in_scenario(&error, file, text))?;
     let colon = tr!(language(), ": ");
     let file = file.map_or_else(String::new, |file| format!("{file}{colon}"));
     let mut warnings = decoded.warnings;

@@ -240,10 +240,11 @@ fn a_misspelled_option_gets_a_suggestion() {
 
 #[test]
 fn readable_spellings_convert_in_both_directions() {
-    let script = "quorate 1\nnwr nodes=5 clients=2 seed=7 manual=1 Pw-1\n400ms crash A\n2s end\n";
+    let script = "quorate 1\nnwr nodes=5 clients=2 seed=7 manual=1 w=1\n400ms crash A\n2s end\n";
     let link = text(&quorate(&["link", script]));
     assert_eq!(link.trim(), "1.nwr.n5.c2.x7.M1.Pw-1~400.crash.A~2000.end");
     assert_eq!(text(&quorate(&["script", link.trim(), "--readable"])), script);
+    assert_eq!(text(&quorate(&["link", &script.replace("w=1", "Pw-1")])), link);
     assert!(text(&quorate(&["run", script])).contains("manual delivery"));
 }
 

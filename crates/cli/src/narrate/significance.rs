@@ -185,7 +185,6 @@ fn is_result_of_scripted_request(event: &Event, world: &World) -> bool {
 }
 
 fn is_scripted(request: RequestId, world: &World) -> bool {
-    let index = (request.sequence as usize).wrapping_sub(1);
-    let operation = world.client(request.client).and_then(|it| it.operations().get(index));
+    let operation = world.client(request.client).and_then(|client| client.operation(request));
     operation.is_some_and(|operation| operation.is_scripted)
 }

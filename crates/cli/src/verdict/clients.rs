@@ -26,6 +26,7 @@ pub(crate) struct Clients {
 struct Figures {
     operations: usize,
     unknown: usize,
+    refused: usize,
     longest_wait: Option<Tick>,
     stale_reads: Option<usize>,
     write_latency: Option<Latencies>,
@@ -48,10 +49,11 @@ impl From<&ClientFigures> for Figures {
         Self {
             operations: figures.operations,
             unknown: figures.unknown,
+            refused: figures.refused,
             longest_wait: figures.longest_wait,
             stale_reads: figures.stale_reads,
-            write_latency: figures.write_latency.map(latencies),
-            read_latency: figures.read_latency.map(latencies),
+            write_latency: figures.writes.served.map(latencies),
+            read_latency: figures.reads.served.map(latencies),
         }
     }
 }

@@ -103,7 +103,7 @@ pub(crate) fn print_optional_replay(
         let line = detail_line(phrase!("replay"), globals.language);
         out.print(&line.wrap().plain(tr!(
             globals.language,
-            "the scenario is too long for a link; run the same command to reproduce the violation"
+            "the scenario is too long for a link; run the same command to repeat it"
         )));
     }
 }

@@ -33,6 +33,7 @@ use crate::{
     AdminCommand, AnyMessage, Command, Consistency, Effect, Faults, Key, NodeId, NodeSet,
     Operation, PooledString, Prompt, ProtocolSource, Ratio, StableHash,
 };
+use crate::{HeadStart, RequestId, Sibling};
 
 /// The input to a handler.
 #[derive(Clone, Copy, Debug)]
@@ -299,6 +300,14 @@ pub trait AnyProtocol: Sync {
     fn main_timeout(&self, _parameters: &Parameters, _nodes: usize) -> Option<Text> {
         None
     }
+    /// See [`Protocol::head_start`].
+    fn head_start(&self, _node: NodeId, _: &Parameters, _nodes: usize) -> Option<HeadStart> {
+        None
+    }
+    /// See [`Protocol::siblings`].
+    fn siblings(&self, _: AnyCluster<'_>, _node: NodeId, _read: RequestId) -> Vec<Sibling> {
+        Vec::new()
+    }
     /// See [`Protocol::replicas`].
     fn replicas(&self, _: AnyCluster<'_>, _nodes: &[NodeId], _: Key) -> Option<Replicas> {
         None
@@ -495,6 +504,14 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
 
     fn main_timeout(&self, parameters: &Parameters, nodes: usize) -> Option<Text> {
         P::main_timeout(parameters, nodes)
+    }
+
+    fn head_start(&self, node: NodeId, parameters: &Parameters, nodes: usize) -> Option<HeadStart> {
+        P::head_start(node, parameters, nodes)
+    }
+
+    fn siblings(&self, cluster: AnyCluster<'_>, node: NodeId, read: RequestId) -> Vec<Sibling> {
+        P::siblings(&Cluster::new(cluster), node, read)
     }
 
     fn replicas(&self, cluster: AnyCluster<'_>, nodes: &[NodeId], key: Key) -> Option<Replicas> {

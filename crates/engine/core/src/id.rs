@@ -9,11 +9,18 @@ use crate::StableHash;
 /// Nodes are displayed as `A` … `W`, then `A1` … `W1` and so on. Clients are displayed as `X`, `Y`,
 /// `Z`, `X1` and so on, so node names and client names never overlap. `L` is skipped because
 /// scenarios use it for the current leader.
+///
+/// A client that has several requests pending sends each in a *session* with an ID of its own, so a
+/// protocol sees one request at a time from each ID. Session 0 is the client itself, and the others
+/// are displayed as `X/1`, `X/2` and so on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct NodeId(u16);
 
 /// The bit that is set in client IDs.
 const CLIENT_BIT: u16 = 0x8000;
+/// The maximum number of clients. Higher client indexes belong to their sessions.
+pub const CLIENTS_MAX: u16 = 64;
+
 /// The letters used in node names.
 const NODE_LETTERS: &[u8; 22] = b"ABCDEFGHIJKMNOPQRSTUVW";
 /// The letters used in client names.
@@ -30,6 +37,24 @@ impl NodeId {
     #[must_use]
     pub const fn client(index: u16) -> Self {
         Self(index | CLIENT_BIT)
+    }
+
+    /// The ID of this client's session with the given number.
+    #[must_use]
+    pub const fn session(self, number: usize) -> Self {
+        Self(self.0 + CLIENTS_MAX * number as u16)
+    }
+
+    /// The number of the session within its client, or 0 for a node.
+    #[must_use]
+    pub const fn session_number(self) -> usize {
+        if self.is_client() { self.index() / CLIENTS_MAX as usize } else { 0 }
+    }
+
+    /// The client that has this session. Any other ID is its own owner.
+    #[must_use]
+    pub const fn owner(self) -> Self {
+        Self(self.0 - CLIENTS_MAX * self.session_number() as u16)
     }
 
     /// True if this ID identifies a client.
@@ -76,6 +101,9 @@ impl NodeId {
 
 impl fmt::Display for NodeId {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.session_number() > 0 {
+            return write!(out, "{}/{}", self.owner(), self.session_number());
+        }
         let letters: &[u8] = if self.is_client() { CLIENT_LETTERS } else { NODE_LETTERS };
         let letter = char::from(letters[self.index() % letters.len()]);
         match self.index() / letters.len() {
@@ -194,11 +222,13 @@ mod tests {
     #[test]
     fn names_round_trip() {
         for index in 0..200 {
-            for id in [NodeId::new(index), NodeId::client(index)] {
+            for id in [NodeId::new(index), NodeId::client(index % CLIENTS_MAX)] {
                 let name = format!("{id}-rest");
                 assert_eq!(NodeId::parse_prefix(&name), Some((id, "-rest")));
             }
         }
+        let session = NodeId::client(1).session(255);
+        assert_eq!((session.to_string(), session.owner()), ("Y/255".to_owned(), NodeId::client(1)));
         assert_eq!(NodeId::new(1).to_string(), "B");
         assert_eq!(NodeId::new(22).to_string(), "A1");
         assert_eq!(NodeId::client(0).to_string(), "X");

@@ -98,7 +98,7 @@ pub use epidemic::{
 };
 pub use erase::{AnyNode, AnyProtocol, Choices, Env, Input, RuleLogging, entry};
 pub use holding::{Holding, HoldingVisitor};
-pub use id::{NodeId, NodeSet, majority};
+pub use id::{CLIENTS_MAX, NodeId, NodeSet, majority};
 pub use liveness::{FaultState, LivenessGoal};
 pub use meta::{
     AdminCommandInfo, Bug, Bugs, CatalogEntry, Choice, CorrectRules, Environment, Heartbeat, Kind,
@@ -112,8 +112,8 @@ pub use property::{
     Property, PropertyKind, PropertyMonitor, PropertyReport,
 };
 pub use protocol::{
-    Cx, DiskNotation, Durable, Inspect, Linearizable, Message, ModelRequest, Protocol, Rename,
-    Replicas, Symmetry, TimerKind,
+    Cx, DiskNotation, Durable, HeadStart, Inspect, Linearizable, Message, ModelRequest, Protocol,
+    Rename, Replicas, Sibling, Symmetry, TimerKind,
 };
 pub use quorate_derive::StableHash;
 pub use quorate_i18n::PerLanguage;

@@ -56,6 +56,24 @@ pub enum Linearizable {
     All,
 }
 
+/// What lets a node win the first election, by the protocol's own rules.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum HeadStart {
+    /// This timer expires as soon as the node has started.
+    Timer(TimerCode),
+    /// The node starts from this disk, in the protocol's notation. It must contain no data.
+    Disk(&'static str),
+}
+
+/// One of the concurrent versions of a key.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Sibling {
+    /// The write that created it.
+    pub write: RequestId,
+    /// Its value, or `None` for a deletion.
+    pub value: Option<i64>,
+}
+
 /// The replicas of a key, each with its value, or with several if it keeps concurrent versions.
 pub type Replicas = Vec<(NodeId, Vec<Option<i64>>)>;
 
@@ -142,6 +160,18 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
     /// Names the timing setting that matters most to clients, such as "election 150 ms–300 ms".
     fn main_timeout(_parameters: &Parameters, _nodes: usize) -> Option<Text> {
         None
+    }
+
+    /// How `node` can be made the first leader. Returns `None` if it cannot lead, or if the protocol
+    /// has no leader to place.
+    fn head_start(_node: NodeId, _parameters: &Parameters, _nodes: usize) -> Option<HeadStart> {
+        None
+    }
+
+    /// The concurrent versions that `node` returns for a read that it is answering, if the store
+    /// keeps several. The response itself has room for only one value.
+    fn siblings(_: &Cluster<'_, Self>, _node: NodeId, _read: RequestId) -> Vec<Sibling> {
+        Vec::new()
     }
 
     /// For a [store](ProtocolStatus::Store), the replicas of a key among some connected nodes.

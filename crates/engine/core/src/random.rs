@@ -37,11 +37,13 @@ pub enum Purpose {
     Tail = 10,
     /// The initial offset and drift of a node's clock.
     Clock = 11,
+    /// The time, client, key and kind of a probe's request.
+    Arrival = 12,
 }
 
 impl Purpose {
     /// One more than the largest discriminant.
-    const END: usize = Self::Clock as usize + 1;
+    const END: usize = Self::Arrival as usize + 1;
 }
 
 /// A stateless random number generator for one seed.

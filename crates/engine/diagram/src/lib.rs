@@ -48,7 +48,7 @@ mod space_time;
 pub mod svg;
 
 pub use cluster::cell_row::{CellRowVisual, CellVisual, MeterVisual};
-pub use cluster::draw::{ClusterDrawing, Highlights, Selection};
+pub use cluster::draw::{CROWN, ClusterDrawing, Highlights, Selection};
 pub use cluster::emphasis::{Emphasis, MessageStyle};
 pub use cluster::frame::{Frame, MessagePosition};
 pub use cluster::grid::{GridCell, GridCut, GridDiagram, count_cells};

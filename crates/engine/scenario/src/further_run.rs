@@ -1,7 +1,7 @@
 //! The runs that `vs` adds to a scenario, to compare protocols under the same faults.
 
 use quorate_core::AnyProtocol;
-use quorate_simulator::{Action, Network, NetworkChange, ScheduledAction, Setup};
+use quorate_simulator::{Action, Network, NetworkChange, ScheduledAction, Setup, TypedSettings};
 
 use crate::limits::NODES_MAX;
 use crate::read;
@@ -70,6 +70,11 @@ pub fn inherited_setup(first: &Setup, protocol: &'static dyn AnyProtocol) -> Set
         protocol,
         parameters: if is_same { first.parameters } else { defaults.parameters },
         bugs: defaults.bugs,
+        typed: if is_same {
+            TypedSettings { transport: false, ..first.typed }
+        } else {
+            defaults.typed
+        },
         network: Network {
             transport: defaults.network.transport,
             fifo: defaults.network.fifo,
@@ -103,6 +108,7 @@ pub fn applies_to_both(action: &Action, own: &Setup, other: &Setup) -> bool {
         | Action::ByRole(..)
         | Action::Isolate(_)
         | Action::Site { .. }
+        | Action::Leader(_)
         | Action::Probe(_)
         | Action::Partition(_)
         | Action::LinkLoss { .. }

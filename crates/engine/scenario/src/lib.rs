@@ -59,11 +59,11 @@ pub use further_run::{FurtherRun, applies_to_both, inherited_setup};
 pub use keyword::Keyword;
 pub use opening::{opening, opening_actions};
 pub use read::{parse_action, parse_duration, parse_duration_with_unit, parse_timestamp, verbs};
-pub use scenario::{Annotation, Decoded, Scenario, decode, end_time};
+pub use scenario::{Annotation, Decoded, Scenario, decode, decode_comparison, end_time};
 pub use sites::Sites;
 pub use suggest::{did_you_mean, similar, suggest};
 pub use usable_link::{LinkUse, NoLink, READABLE_LINK_CHARACTERS_MAX, usable_link};
 pub use write::{
-    action, address, address_of_link, link, readable_action, readable_script, script,
-    setting_words, span, stable_script, timestamp, transport_name,
+    action, address, address_of_link, condition_words, link, readable_action, readable_script,
+    script, setting_words, span, stable_script, timestamp, transport_name,
 };

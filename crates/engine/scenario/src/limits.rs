@@ -25,6 +25,10 @@ pub const PROTOCOLS_MAX: usize = 8;
 pub const PATTERN_PAIRS_MAX: usize = quorate_simulator::RULES_MAX;
 /// The maximum number of clients.
 pub const CLIENTS_MAX: u16 = 16;
+/// The maximum number of requests per second in a probe.
+pub const RATE_MAX: u32 = 1_000_000;
+/// The maximum number of keys in a probe.
+pub const PROBE_KEYS_MAX: u16 = 1_000;
 /// The maximum number of actions.
 pub const ACTIONS_MAX: usize = 2_000;
 /// The maximum timestamp or duration: one hour.

@@ -2,7 +2,9 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{AnyProtocol, CompactSort, Text, Tick, text};
-use quorate_simulator::{Action, NetworkChange, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{
+    Action, NetworkChange, Record, Run, ScheduledAction, Setup, Timestamp, TypedSettings,
+};
 
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
@@ -105,6 +107,13 @@ impl Scenario {
     /// The number of actions of the run that has the most.
     pub(crate) fn longest_schedule(&self) -> usize {
         self.further_runs.iter().map(|run| run.actions.len()).fold(self.actions.len(), usize::max)
+    }
+
+    /// Makes a typed default the same as an omitted one.
+    pub fn forget_typed_settings(&mut self) {
+        for setup in self.setups_mut() {
+            setup.typed = TypedSettings::default();
+        }
     }
 
     /// Creates the first run, before any event.
@@ -279,9 +288,26 @@ pub struct Decoded {
 
 /// Parses a scenario from a script, a link, or a URL that contains a link.
 ///
+/// The result does not say which defaults were spelled out. So its canonical form, which identifies
+/// exercises and questions, is the same however it was typed.
+///
 /// # Errors
 /// Returns the first parse error.
 pub fn decode(
+    text: &str,
+    protocols: &[&'static dyn AnyProtocol],
+) -> Result<Decoded, ScenarioError> {
+    let mut decoded = decode_comparison(text, protocols)?;
+    decoded.scenario.forget_typed_settings();
+    Ok(decoded)
+}
+
+/// Like [`decode`], but keeps the [typed settings](Setup::typed), which are then written even if
+/// they have their default values.
+///
+/// # Errors
+/// Returns the first parse error.
+pub fn decode_comparison(
     text: &str,
     protocols: &[&'static dyn AnyProtocol],
 ) -> Result<Decoded, ScenarioError> {

@@ -47,6 +47,14 @@ impl Sites {
         site.map(|(name, _)| name.as_str())
     }
 
+    /// The site whose nodes are exactly these, whatever clients it has.
+    #[must_use]
+    pub fn with_nodes(&self, nodes: &Group) -> Option<&str> {
+        let site = self.site_of(nodes.iter().next()?)?;
+        let members = self.members(site)?.iter().filter(|member| !member.is_client());
+        members.eq(nodes.iter()).then_some(site)
+    }
+
     /// The name of the site that has exactly these members, or else the members' names.
     pub(crate) fn label(&self, group: &Group) -> String {
         match self.sites.iter().find(|(_, members)| members == group) {

@@ -82,7 +82,7 @@ fn is_long_form_syntax(statement: &str, at: usize) -> bool {
     }
     rest.starts_with('%')
         && before.ends_with(|last: char| last.is_ascii_digit())
-        && ["loss", "duplicate", "tail"].iter().any(|name| before.contains(name))
+        && ["loss", "duplicate", "tail", "reads"].iter().any(|name| before.contains(name))
         && !rest[1..].starts_with(|first: char| first.is_ascii_alphanumeric())
 }
 

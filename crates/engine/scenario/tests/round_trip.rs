@@ -9,7 +9,7 @@ use quorate_scenario::{
 };
 use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
-    NetworkChange, NodeRole, NodeVerb, Probe, ScheduledAction, Selection, Setup, Timestamp,
+    NetworkChange, NodeRole, NodeVerb, Pace, Probe, ScheduledAction, Selection, Setup, Timestamp,
 };
 use quorate_test_tiers::cases;
 
@@ -392,8 +392,17 @@ fn portable_actions() -> impl Strategy<Value = Action> {
     use NodeVerb::{Crash, Isolate, Pause, Resume, Start};
     let verbs = prop::sample::select(&[Crash, Start, Pause, Resume, Isolate]);
     let roles = prop::sample::select(&[Leader, Follower, Minority, Majority, All]);
-    let probes = (1_000..1_000_000_u64, prop::option::of(1_000..1_000_000_u64))
-        .prop_map(|(interval, timeout)| Probe { interval, timeout });
+    let paces = prop_oneof![
+        (1_000..1_000_000_u64).prop_map(Pace::Interval),
+        (1..=1_000_000_u32).prop_map(Pace::Rate)
+    ];
+    let probes = (paces, 1..=1_000_u64, 1..=1_000_u16, prop::option::of(1_000..1_000_000_u64))
+        .prop_map(|(pace, reads, keys, timeout)| Probe {
+            pace,
+            reads: Ratio::new(reads, 1_000),
+            keys,
+            timeout,
+        });
     prop_oneof![
         (verbs, roles).prop_map(|(verb, role)| Action::ByRole(verb, role)),
         groups().prop_map(Action::Isolate),

@@ -391,6 +391,9 @@ pub enum Action {
         /// The nodes and clients.
         members: Group,
     },
+    /// Favors the last node of a group, or of all, that can lead, so that it wins the first
+    /// election. Has no effect once the nodes have started.
+    Leader(Option<Group>),
     /// Starts or stops the requests that are the same for every protocol.
     Probe(Option<Probe>),
     /// Cuts all links between different groups. The groups must be disjoint.

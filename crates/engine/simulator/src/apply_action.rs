@@ -9,7 +9,7 @@ use quorate_core::{
 };
 
 use crate::action::{Action, Group, MessageId, Targets};
-use crate::client::{Client, RequestTarget};
+use crate::client::RequestTarget;
 use crate::network::flight::InFlightMessage;
 use crate::network::rules::RULES_MAX;
 use crate::network::stream::is_stream;
@@ -117,20 +117,20 @@ impl World {
         match action {
             Action::Request { client, to, operation } => {
                 let to = to.map_or(RequestTarget::Leader, RequestTarget::Only);
-                self.step_client(*client, record, |client, _, _| client.enqueue(to, *operation));
+                self.step_client(*client, record, |client, kernel, _| {
+                    client.enqueue(to, *operation, kernel)
+                });
             }
             Action::RequestVia { client, to, operation } => {
                 let to = RequestTarget::First(*to);
-                self.step_client(*client, record, |client, _, _| client.enqueue(to, *operation));
-            }
-            Action::Retry { client, to } => {
-                self.step_client(*client, record, |it, kernel, record| {
-                    it.retry(*to, kernel, record)
+                self.step_client(*client, record, |client, kernel, _| {
+                    client.enqueue(to, *operation, kernel)
                 });
             }
+            Action::Retry { client, to } => self.retry_request(*client, *to, record),
             Action::ExpireRequest(client) => {
-                if self.clients[client.index()].pending.is_some() {
-                    self.step_client(*client, record, Client::on_timeout);
+                if let Some(session) = self.clients[client.index()].busy_session() {
+                    self.expire_request(session, record);
                 }
             }
             Action::SetParameter(index, value) => {
@@ -146,6 +146,7 @@ impl World {
             Action::SetManual(is_manual) => self.set_manual(*is_manual),
             Action::LoopMarker => self.mark_loop(record),
             Action::Probe(probe) => self.set_probe(*probe),
+            Action::Leader(group) => self.favor(group.as_ref()),
             Action::Site { .. } => {}
             Action::ByRole(..) | Action::Isolate(_) => {
                 debug_assert!(false, "{action:?} was not resolved");
@@ -232,10 +233,7 @@ impl World {
             Action::Partition(groups) => network.partition(groups, kernel),
             Action::Heal { left, right } => network.links.heal(left, right),
             Action::HealAll => network.links.heal_all(),
-            Action::Delay { left, right, delay } => {
-                network.links.set_delay(left, right, *delay);
-                self.follow_delays();
-            }
+            Action::Delay { left, right, delay } => network.links.set_delay(left, right, *delay),
             Action::LinkLoss { left, right, one_way, loss } => {
                 network.links.set_loss(left, right, *loss);
                 if !one_way {
@@ -268,7 +266,6 @@ impl World {
                 if was_tcp && kernel.setup.network.transport == Transport::Stream {
                     network.break_cut_streams(kernel);
                 }
-                self.follow_delays();
                 for client in &mut self.clients {
                     client.on_network_change(&mut self.kernel);
                 }
@@ -355,7 +352,7 @@ impl World {
         }
     }
 
-    fn fire(&mut self, node: NodeId, timer: TimerCode, record: &mut Record) {
+    pub(crate) fn fire(&mut self, node: NodeId, timer: TimerCode, record: &mut Record) {
         let (process, host) = self.nodes.get_mut(node);
         if process.status == Status::Up && host.timers.is_running(timer) {
             host.timers.entry(timer).running = false;
@@ -363,7 +360,7 @@ impl World {
         }
     }
 
-    fn set_initial_disk(&mut self, node: NodeId, text: &str) {
+    pub(crate) fn set_initial_disk(&mut self, node: NodeId, text: &str) {
         let (process, host) = self.nodes.get_mut(node);
         if let Some(image) = self.kernel.setup.protocol.initial_disk(text).filter(|_| !host.booted)
         {

@@ -204,7 +204,8 @@ impl World {
     }
 
     /// The first lost write or unsafe command, after which even a safety property may fail.
-    pub(crate) fn lost_safety(&self) -> Option<Caveat> {
+    #[must_use]
+    pub fn lost_safety(&self) -> Option<Caveat> {
         self.broken_assumptions.iter().find_map(BrokenAssumption::caveat)
     }
 

@@ -2,11 +2,11 @@
 
 use quorate_core::{
     AnyMessage, AnyObservation, Context, Delivery, Digest, Effect, EntryReport, Executor, NodeId,
-    Outcome, RequestId, RuleFired, Status, Text, Tick, TimerCode, Transport,
+    Outcome, RequestId, RuleFired, Status, Text, Tick, TimerCode, Transport, Unhashed,
 };
 
 use crate::disk::Write;
-use crate::network::flight::Packet;
+use crate::network::flight::{Packet, Reply};
 use crate::record::Record;
 use crate::world::World;
 
@@ -104,7 +104,9 @@ impl Executor for NodeExecutor<'_> {
         }
         let replied = AnyObservation::Replied(self.node, request, outcome, context.numbers());
         self.world.observe(replied, self.record);
-        self.send_packet(request.client, Packet::reply(request, outcome, context), None);
+        let newest_sibling = Unhashed(self.world.newest_sibling(self.node, request));
+        let reply = Reply { request, outcome, context, newest_sibling };
+        self.send_packet(request.client.owner(), Packet::Reply(reply.into()), None);
     }
 
     fn deliver(&mut self, delivery: &Delivery) {

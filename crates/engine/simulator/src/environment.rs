@@ -83,7 +83,9 @@ impl World {
             .map(|it| it.arrives_at);
         let writes = self.hosts().iter().filter_map(|host| host.disk.backlog_until(kernel));
         let timers = self.hosts().iter().map(|host| host.timers.outdated_until);
-        messages.chain(writes).chain(timers).max().unwrap_or(0)
+        let retransmissions =
+            self.network.retransmission_times().map(|time| time.saturating_add(max_delay));
+        messages.chain(writes).chain(timers).chain(retransmissions).max().unwrap_or(0)
     }
 
     /// Extends a time limit by the largest factor by which timer granularity and jitter can
@@ -114,6 +116,7 @@ impl World {
             | Action::Retry { .. }
             | Action::InitialDisk { .. }
             | Action::Site { .. }
+            | Action::Leader(_)
             | Action::LoopMarker => false,
             Action::ClearRules(pattern) => {
                 self.network.rules.blocking().iter().any(|blocking| pattern.covers(blocking))
@@ -133,10 +136,11 @@ impl World {
     /// True if a client's liveness time limit is running, but the client cannot reach the current
     /// cluster members.
     pub(crate) fn has_unreachable_client(&self) -> bool {
-        let pending = self.clients.iter().filter_map(|client| client.pending);
+        let pending = self.pending_requests();
         let mut tracked_requests =
             pending.filter(|request| !request.pinned && request.liveness_start.is_some());
-        tracked_requests.any(|request| !self.faults().reaches_cluster(request.command.id.client))
+        tracked_requests
+            .any(|request| !self.faults().reaches_cluster(request.command.id.client.owner()))
     }
 
     /// True if the network loses messages at random, even if TCP then retransmits them.

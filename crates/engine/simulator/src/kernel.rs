@@ -4,7 +4,7 @@ use quorate_core::random::Random;
 use quorate_core::{Digest, Tick, Transport};
 
 use crate::action::Timestamp;
-use crate::client::ProbeState;
+use crate::client::{Arrivals, ClientPolicy};
 use crate::queue::Queue;
 use crate::setup::{NODES_MAX, Setup};
 
@@ -23,8 +23,8 @@ pub(crate) struct Kernel {
     pub(crate) queue: Queue,
     /// The most by which granularity and jitter can lengthen any timeout that was set so far.
     pub(crate) timer_lateness_percent: u64,
-    /// Set from the first probe on.
-    pub(crate) probe: Option<ProbeState>,
+    pub(crate) client_policy: ClientPolicy,
+    pub(crate) arrivals: Arrivals,
 }
 
 impl Kernel {
@@ -40,7 +40,8 @@ impl Kernel {
             digest,
             queue,
             timer_lateness_percent: 0,
-            probe: None,
+            client_policy: ClientPolicy::Scripted,
+            arrivals: Arrivals::default(),
         }
     }
 
@@ -50,7 +51,7 @@ impl Kernel {
 
     /// False if every link ignores the loss rates.
     pub(crate) fn applies_loss_rates(&self) -> bool {
-        self.setup.network.transport != Transport::Stream || self.probe.is_some()
+        self.setup.network.transport != Transport::Stream || self.client_policy.has_own_transport()
     }
 
     pub(crate) const fn timestamp(&self) -> Timestamp {

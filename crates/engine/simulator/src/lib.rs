@@ -64,6 +64,7 @@ mod disk;
 mod effects;
 mod environment;
 mod faults;
+mod head_start;
 mod host;
 mod inputs;
 mod kernel;
@@ -104,7 +105,8 @@ pub use assumptions::BrokenAssumption;
 pub use availability::{Availability, AvailabilityChange};
 pub use client::{
     Client, ClientAnomaly, ClientFigures, ClientOperation, ClientReport, DivergedKey, Latency,
-    LostClientWrite, NoResponse, Probe, StaleRead, StoredCopy,
+    LostClientWrite, NoResponse, Pace, Probe, SESSIONS_MAX, StaleRead, StoredCopy, Wait, Waits,
+    service_times,
 };
 pub use clock::Clock;
 pub use faults::{FaultIntensity, SAFETY_PHASE, Trial, generate_trial};
@@ -126,7 +128,7 @@ pub use record::{
 };
 pub use run::Run;
 pub use run_history::{NoVerdict, RunHistory, WeakerModel};
-pub use setup::{CLIENTS_MAX, NODES_MAX, Network, Setup, TimerAccuracy};
+pub use setup::{NODES_MAX, Network, Setup, TimerAccuracy, TypedSettings};
 pub use shared_items::SharedItems;
 pub use sides::components;
 pub use status::{Caveat, Promise};

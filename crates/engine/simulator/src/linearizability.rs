@@ -34,6 +34,9 @@ pub(crate) static LINEARIZABILITY: Property = Property {
 /// number, the check is left to [`crate::Run::finish`], so that playback stays smooth.
 const LINEARIZATIONS_MAX: usize = 256;
 
+/// With more pending requests, even counting the linearizations can take too long.
+const PENDING_MAX: usize = 16;
+
 /// The ID of the property with this index in [`World::verdicts`], given the protocol's properties.
 #[must_use]
 pub fn property_id(properties: &[Property], index: usize) -> &'static str {
@@ -52,7 +55,7 @@ pub(crate) struct HistoryCheck {
 #[derive(Clone)]
 struct OnlineCheck {
     checker: OnlineChecker<ServiceModel>,
-    /// The checker's index of each client's pending request.
+    /// The checker's index of each session's pending request.
     pending: SortedMap<NodeId, usize>,
 }
 
@@ -112,18 +115,23 @@ impl World {
             let process = client.code().into();
             let call = online.checker.invoke(process, self.kernel.now, command.operation);
             online.pending.insert(client, call);
+            if online.pending.len() > PENDING_MAX {
+                check.online = None;
+            }
         }
     }
 
-    /// Records that a client no longer waits for its latest request, and checks any response.
-    pub(crate) fn record_completion(&mut self, client: NodeId, record: &mut Record) {
+    /// Records that a session no longer waits for its latest request, and checks any response.
+    pub(crate) fn record_completion(&mut self, session: NodeId, record: &mut Record) {
         let Some(checker) = &mut self.checker else { return };
-        let Some(latest) = self.clients[client.index()].operations().last() else { return };
+        let Some(latest) = self.clients[session.owner().index()].latest_operation(session) else {
+            return;
+        };
         let check = &mut checker.client_history;
         let is_covered = check.covers(latest.command.operation);
         let Some(online) = check.online.as_mut().map(Rc::make_mut) else { return };
-        let Some(call) = online.pending.remove(&client) else { return };
-        match latest.returned {
+        let Some(call) = online.pending.remove(&session) else { return };
+        match latest.recorded_response() {
             Some((time, Outcome::Done(result))) if is_covered => {
                 online.checker.complete(call, time, Some(result));
             }

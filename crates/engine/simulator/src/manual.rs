@@ -43,6 +43,6 @@ impl World {
         for client in clients {
             client.on_mode_change(kernel);
         }
-        self.resume_probe();
+        self.restart_arrivals();
     }
 }

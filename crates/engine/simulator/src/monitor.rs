@@ -499,7 +499,13 @@ impl World {
             unreachable!("only liveness properties have goals")
         };
         let limits = self.all_parameters().map(|it| within(it, self.nodes.len()));
-        self.extend_for_late_timers(limits.max().unwrap_or(0))
+        let limit = self.extend_for_late_timers(limits.max().unwrap_or(0));
+        match liveness.goal.trigger {
+            PendingTrigger::ClientRequest => {
+                limit.saturating_add(self.kernel.client_policy.extra_search_time(self.nodes.len()))
+            }
+            PendingTrigger::Explicit | PendingTrigger::PerNode => limit,
+        }
     }
 
     fn obstruction(&self, goal: LivenessGoal) -> Option<Text> {
@@ -554,8 +560,8 @@ impl World {
     /// Explains why the time limit of a pending goal has not started.
     fn suspension_reason(&self) -> Text {
         let faults = self.faults();
-        let requests = self.clients.iter().filter_map(|it| it.pending).filter(|it| !it.pinned);
-        let mut clients = requests.map(|it| it.command.id.client);
+        let requests = self.pending_requests().filter(|request| !request.pinned);
+        let mut clients = requests.map(|request| request.command.id.client.owner());
         if let Some(fault) = self.lasting_fault() {
             // A script need not have any timeouts.
             match (fault, self.setup().protocol.delay_bound()) {
@@ -610,7 +616,7 @@ impl World {
             checker.stability_checked_at = self.kernel.now;
             checker.next_check = 0;
         }
-        for request in self.clients.iter_mut().filter_map(|client| client.pending.as_mut()) {
+        for request in self.clients.iter_mut().flat_map(Client::pending_requests_mut) {
             request.liveness_start = None;
         }
     }
@@ -637,7 +643,7 @@ impl World {
     /// Returns the earliest `liveness_start` among the pending requests that are not pinned to a
     /// node.
     fn waiting_since(&self) -> Option<Tick> {
-        let pending = self.clients.iter().filter_map(|client| client.pending);
+        let pending = self.pending_requests();
         pending.filter(|request| !request.pinned).filter_map(|it| it.liveness_start).min()
     }
 }

@@ -43,6 +43,7 @@ impl World {
                 phrase!("Not paused: {nodes}", nodes),
                 |process, _| process.status == Status::Paused,
             ),
+            Action::Leader(group) => self.leader_reason(group.as_ref()),
             Action::Probe(probe) => self.probe_reason(probe.is_some()),
             Action::Cut { .. }
             | Action::Partition(_)
@@ -59,7 +60,7 @@ impl World {
                 is_absent.then(|| text!("{node} has no pending disconnect notification for {peer}"))
             }
             Action::ExpireRequest(client) => {
-                let is_idle = self.clients[client.index()].pending.is_none();
+                let is_idle = self.clients[client.index()].pending_request().is_none();
                 is_idle.then(|| text!("{client} has no pending request"))
             }
             Action::DeliverNow(_)
@@ -93,6 +94,12 @@ impl World {
             | Action::LoopMarker
             | Action::InitialDisk { .. } => None,
         }
+    }
+
+    fn leader_reason(&self, group: Option<&Group>) -> Option<Text> {
+        self.favorite(group)
+            .is_none()
+            .then(|| text!("None of these nodes can be made the first leader"))
     }
 
     fn probe_reason(&self, starts: bool) -> Option<Text> {

@@ -16,12 +16,14 @@ pub(crate) enum PendingEvent {
     Write(NodeId),
     /// A node starts for the first time.
     Boot(NodeId),
-    /// A client's request times out.
+    /// The request of a client's session times out.
     ClientTimeout(NodeId),
     /// A client generates its next request.
     Workload(NodeId),
-    /// The next slot of a probe is due.
-    ProbeSlot,
+    /// A probe's next request arrives.
+    Arrival,
+    /// TCP tries again on a connection that message loss has stalled.
+    Retransmit(NodeId, NodeId),
     /// A node is notified that its connection to a peer broke.
     Disconnect(NodeId, NodeId),
 }

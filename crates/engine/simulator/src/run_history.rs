@@ -132,7 +132,7 @@ pub(crate) fn model(setup: &Setup) -> ServiceModel {
 pub(crate) fn calls(operations: &[ClientOperation]) -> ClientHistory {
     ClientHistory::from_clients(operations.iter().map(|operation| {
         let command = operation.command;
-        (command.id.client, command, operation.invoked, operation.returned)
+        (command.id.client, command, operation.invoked, operation.recorded_response())
     }))
 }
 
@@ -142,7 +142,7 @@ fn reported_time(operation: &ClientOperation) -> Tick {
 }
 
 fn result(operation: &ClientOperation) -> Option<(Tick, OperationResult)> {
-    match operation.returned? {
+    match operation.recorded_response()? {
         (time, Outcome::Done(result)) => Some((time, result)),
         _ => None,
     }

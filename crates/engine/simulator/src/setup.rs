@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use quorate_core::meta::PARAMETERS_MAX;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     AnyProtocol, Bugs, Parameters, Phrase, Ratio, StableHash, Text, Tick, Transport, phrase, text,
@@ -11,8 +12,6 @@ use crate::action::NetworkChange;
 
 /// The maximum number of nodes.
 pub const NODES_MAX: u16 = 10_000;
-/// The maximum number of clients.
-pub const CLIENTS_MAX: u16 = 64;
 
 pub(crate) static STREAMS_IGNORE_LOSS: &Phrase<0> = phrase!(
     "The stream transport ignores loss rates (to retransmit lost messages, set the transport to \
@@ -47,6 +46,18 @@ pub struct Setup {
     /// True if delivery is manual: messages are delivered and timers fire only when an action
     /// triggers them.
     pub is_manual: bool,
+    /// The settings that were spelled out. They do not affect the run, or equality.
+    pub typed: TypedSettings,
+}
+
+/// The settings that a user has typed. A comparison adapts only the others to its network, so it
+/// must tell a typed value from an equal default.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct TypedSettings {
+    /// Whether each parameter was typed.
+    pub parameters: [bool; PARAMETERS_MAX],
+    /// Whether the transport was typed.
+    pub transport: bool,
 }
 
 impl Setup {
@@ -67,6 +78,7 @@ impl Setup {
             keys: 1,
             timer_accuracy: TimerAccuracy::default(),
             is_manual: false,
+            typed: TypedSettings::default(),
         }
     }
 
@@ -110,7 +122,7 @@ impl fmt::Debug for Setup {
             .field("keys", &self.keys)
             .field("timekeeping", &self.timer_accuracy)
             .field("is_manual", &self.is_manual)
-            .finish()
+            .finish_non_exhaustive()
     }
 }
 

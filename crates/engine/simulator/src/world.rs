@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use quorate_core::random::Purpose;
 use quorate_core::{
-    AnyMonitor, AnyObservation, Argument, Bugs, Effect, Env, HoldingVisitor, Input, NodeId,
-    Process, Ratio, Status, Text, Tick, text,
+    AnyMonitor, AnyObservation, Argument, Bugs, CLIENTS_MAX, Effect, Env, HeadStart,
+    HoldingVisitor, Input, NodeId, Process, Ratio, Status, Text, Tick, text,
 };
 
 use crate::action::Timestamp;
@@ -24,7 +24,7 @@ use crate::pattern::MessageRule;
 use crate::queue::{Entry, PendingEvent};
 use crate::record::{Detail, EventKind, LossReason, Lost, NodeSnapshot, Record};
 use crate::run_history::NoVerdict;
-use crate::setup::{CLIENTS_MAX, Setup};
+use crate::setup::Setup;
 use crate::shared_items::SharedItems;
 
 /// The number of interpreter operations per unit of [`World::work`].
@@ -62,6 +62,8 @@ pub struct World {
     pub(crate) history_cache: HistoryCache,
     /// The time of the latest fault or repair.
     pub(crate) faults_changed_at: Tick,
+    /// The node that a `leader` action has favored, and how.
+    pub(crate) head_start: Option<(NodeId, HeadStart)>,
     /// The current loop, if a loop marker has started one.
     pub(crate) current_loop: Option<Loop>,
     /// The number of messages that were in flight at the start of the current second.
@@ -110,6 +112,7 @@ impl World {
             has_had_bug: !setup.bugs.is_empty(),
             history_cache: HistoryCache::default(),
             faults_changed_at: 0,
+            head_start: None,
             current_loop: None,
             earlier_in_flight: 0,
             effects: Vec::new(),
@@ -164,10 +167,10 @@ impl World {
         &self.clients
     }
 
-    /// Returns the client with this ID, if it exists.
+    /// Returns the client that has this ID or this session, if it exists.
     #[must_use]
     pub fn client(&self, id: NodeId) -> Option<&Client> {
-        self.clients.get(id.index()).filter(|_| id.is_client())
+        self.clients.get(id.owner().index()).filter(|_| id.is_client())
     }
 
     /// The messages in flight, in no particular order.
@@ -344,11 +347,11 @@ impl World {
                 self.nodes.host(node).disk.is_due(front.sequence, paused)
             }
             PendingEvent::Boot(node) => !self.nodes.host(node).booted,
-            PendingEvent::ClientTimeout(client) => {
-                self.clients[client.index()].poll_timeout(front, queue)
+            PendingEvent::ClientTimeout(session) => {
+                self.clients[session.owner().index()].poll_timeout(session, front, queue)
             }
-            PendingEvent::Workload(_) => true,
-            PendingEvent::ProbeSlot => self.is_next_slot(front.sequence),
+            PendingEvent::Workload(_) | PendingEvent::Retransmit(..) => true,
+            PendingEvent::Arrival => self.is_next_arrival(front.sequence),
             PendingEvent::Disconnect(node, peer) => {
                 self.network.streams.is_notification_pending(node, peer, front.sequence)
             }
@@ -424,7 +427,7 @@ impl World {
     }
 
     /// Runs up to `steps_max` steps before `end`, and returns the number of steps run. Each step
-    /// processes one event, defers the event if its node is paused, or skips a busy client's slot.
+    /// processes one event, defers the event if its node is paused, or lets TCP retransmit.
     ///
     /// Expedited messages are delivered first. An expedited delivery is treated as part of the
     /// action or event that caused it, so it does not advance the event index within the tick.
@@ -446,7 +449,11 @@ impl World {
                 self.wait_until(entry.tick);
                 entry
             };
-            if !self.defer_if_paused(entry) && !self.skip_slot_if_busy(entry.event) {
+            if let PendingEvent::Retransmit(one, other) = entry.event {
+                // No node sees this step, but an action in the same tick is before or after it.
+                self.network.retransmit(one, other, &self.nodes, &mut self.kernel);
+                self.kernel.index += 1;
+            } else if !self.defer_if_paused(entry) {
                 self.kernel.count_event();
                 let before = self.snapshot(self.node_of(entry.event), record);
                 self.handle(entry.event, record);
@@ -467,7 +474,8 @@ impl World {
             | PendingEvent::Disconnect(node, _) => Some(node),
             PendingEvent::ClientTimeout(_)
             | PendingEvent::Workload(_)
-            | PendingEvent::ProbeSlot => None,
+            | PendingEvent::Arrival
+            | PendingEvent::Retransmit(..) => None,
         }
     }
 
@@ -534,19 +542,20 @@ impl World {
             }
             PendingEvent::Boot(node) => {
                 record.begin(kernel, node, 0, || EventKind::Booted);
-                self.start(node, record);
+                self.boot(node, record);
             }
             PendingEvent::ClientTimeout(id) => {
                 kernel.digest.word((id.index() as u64) << 1 | 1);
-                record.begin(kernel, id, 0, || EventKind::ClientTimeout);
-                self.step_client(id, record, Client::on_timeout);
+                record.begin(kernel, id.owner(), 0, || EventKind::ClientTimeout);
+                self.expire_request(id, record);
             }
             PendingEvent::Workload(id) => {
                 kernel.digest.word(id.index() as u64);
                 record.begin(kernel, id, 0, || EventKind::WorkloadRequest);
                 self.step_client(id, record, |client, kernel, _| client.on_workload(kernel));
             }
-            PendingEvent::ProbeSlot => self.send_slot(record),
+            PendingEvent::Arrival => self.handle_probe_arrival(record),
+            PendingEvent::Retransmit(..) => unreachable!("a retransmission is no event"),
             PendingEvent::Disconnect(node, peer) => {
                 kernel.digest.word(node.code().into());
                 record.begin(kernel, node, 0, || EventKind::Disconnected(peer));
@@ -581,9 +590,11 @@ impl World {
                 let input = Input::Request(&request.command, request.context.numbers());
                 self.step_node(id.to, input, record);
             }
-            Packet::Reply(reply) => self.step_client(id.to, record, |client, kernel, record| {
-                client.on_reply(id.from, reply, kernel, record)
-            }),
+            Packet::Reply(reply) => {
+                self.step_client(reply.request.client, record, |client, kernel, record| {
+                    client.on_reply(id.from, reply, kernel, record)
+                });
+            }
         }
     }
 

@@ -29,5 +29,5 @@ pub(crate) const fn timeout(
     label: &'static Phrase<0>,
     default: u32,
 ) -> Parameter {
-    Parameter::milliseconds(id, label, 5..=60_000, default).fixed()
+    Parameter::milliseconds(id, label, 5..=60_000, default).fixed().following_delay()
 }

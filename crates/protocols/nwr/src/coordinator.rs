@@ -6,8 +6,8 @@
 //! still repair replicas that reply late and store hints for replicas that never reply.
 
 use quorate_core::{
-    Command, Cx, Delivery, Key, NodeId, NodeSet, Operation, OperationResult, Outcome, SortedMap,
-    StableHash,
+    Command, Cx, Delivery, Key, NodeId, NodeSet, Operation, OperationResult, Outcome, Sibling,
+    SortedMap, StableHash,
 };
 
 use crate::message::{Message, RequestHeader, Update};
@@ -68,6 +68,13 @@ pub(crate) struct Response {
 }
 
 impl Response {
+    /// The versions of the request's key.
+    pub(crate) fn siblings(&self) -> Vec<Sibling> {
+        let key = self.command.operation.key();
+        let versions = self.versions.iter().filter(|version| version.key == key);
+        versions.map(|version| Sibling { write: version.request, value: version.value }).collect()
+    }
+
     fn send(&self, cx: &mut Cx<'_, Nwr>) {
         let result = OperationResult::Value(self.versions.value(self.command.operation.key()));
         cx.reply_with_context(self.command.id, Outcome::Done(result), &self.context.encode());

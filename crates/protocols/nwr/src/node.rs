@@ -4,8 +4,8 @@
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
     Argument, Cluster, Command, Consistency, Cx, HoldingVisitor, Key, Meta, ModelRequest, NodeId,
-    Parameters, Phrase, Property, Protocol, Replicas, SortedMap, StableHash, Text, Tick, phrase,
-    text,
+    Parameters, Phrase, Property, Protocol, Replicas, RequestId, Sibling, SortedMap, StableHash,
+    Text, Tick, phrase, text,
 };
 
 use crate::checks::monitor::Monitor;
@@ -145,6 +145,14 @@ impl Protocol for Nwr {
 
     fn replicas(cluster: &Cluster<'_, Self>, nodes: &[NodeId], key: Key) -> Option<Replicas> {
         crate::status::replicas(cluster, nodes, key)
+    }
+
+    fn siblings(cluster: &Cluster<'_, Self>, node: NodeId, read: RequestId) -> Vec<Sibling> {
+        let response = cluster.state(node).and_then(|(node, _)| node.responses.get(&read.client));
+        match response {
+            Some(response) if response.command.id == read => response.siblings(),
+            _ => Vec::new(),
+        }
     }
 
     fn main_timeout(parameters: &Parameters, _: usize) -> Option<Text> {

@@ -22,7 +22,7 @@ quorate_core::settings! {
         phrase!("Reply timeout" as nwr),
         5..=10_000,
         100,
-    ).fixed();
+    ).fixed().following_delay();
     /// The interval between handoff attempts.
     handoff_interval: Tick =
         Parameter::milliseconds("handoff", phrase!("Handoff interval"), 10..=60_000, 200).fixed();

@@ -3,8 +3,9 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    AdminCommand, Argument, Cluster, Command, Cx, DiskNotation, HoldingVisitor, Linearizable, Meta,
-    NodeId, Parameters, Phrase, Property, Protocol, Text, Tick, phrase, text,
+    AdminCommand, Argument, Cluster, Command, Cx, DiskNotation, HeadStart, HoldingVisitor,
+    Linearizable, Meta, NodeId, Parameters, Phrase, Property, Protocol, Text, Tick, TimerKind,
+    phrase, text,
 };
 
 use crate::checks::monitor::{Monitor, initial_configuration};
@@ -13,6 +14,7 @@ use crate::election::reset_election_timer;
 use crate::message::Message;
 use crate::presentation::rules;
 use crate::settings::{ReadMode, Settings};
+use crate::state::configuration::Configuration;
 use crate::state::{Disk, Raft, Timer, initial};
 use crate::{bugs, meta};
 
@@ -155,6 +157,11 @@ impl Protocol for Raft {
 
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         initial_configuration(cluster).is_quorum(connected.iter().copied().collect())
+    }
+
+    fn head_start(node: NodeId, parameters: &Parameters, nodes: usize) -> Option<HeadStart> {
+        let voters = Configuration::initial(nodes, Settings::of(parameters).spares).voters;
+        voters.contains(node).then(|| HeadStart::Timer(Timer::Election.code()))
     }
 
     fn main_timeout(parameters: &Parameters, _: usize) -> Option<Text> {

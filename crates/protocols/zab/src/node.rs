@@ -3,8 +3,8 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    Argument, Cluster, Command, Cx, DiskNotation, HoldingVisitor, Linearizable, Meta, NodeId,
-    Parameters, Phrase, Property, Protocol, SortedMap, Text, Tick, phrase, text,
+    Argument, Cluster, Command, Cx, DiskNotation, HeadStart, HoldingVisitor, Linearizable, Meta,
+    NodeId, Parameters, Phrase, Property, Protocol, SortedMap, Text, Tick, phrase, text,
 };
 
 use crate::checks::monitor::Monitor;
@@ -141,6 +141,12 @@ impl Protocol for Zab {
         visit: &mut HoldingVisitor<'_>,
     ) {
         crate::holdings::visit(monitor, cluster, node, visit);
+    }
+
+    /// A vote for a server with a later epoch beats any vote for a higher server ID.
+    fn head_start(node: NodeId, parameters: &Parameters, nodes: usize) -> Option<HeadStart> {
+        let quorums = Quorums::new(parameters, nodes);
+        (quorums.is_voter(node) && quorums.weight(node) > 0).then_some(HeadStart::Disk("_a1_c1"))
     }
 
     fn main_timeout(parameters: &Parameters, _: usize) -> Option<Text> {

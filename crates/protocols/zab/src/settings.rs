@@ -5,7 +5,7 @@ use quorate_core::{Parameter, Tick, phrase};
 quorate_core::settings! {
     /// `tickTime`: the length of a tick.
     tick: Tick =
-        Parameter::milliseconds("tick", phrase!("Tick length (tickTime)"), 10..=5_000, 100);
+        Parameter::milliseconds("tick", phrase!("Tick length (tickTime)"), 10..=5_000, 100).following_delay();
     /// `initLimit`: the timeout for discovery and synchronization, in ticks.
     init_limit: u32 = Parameter::count(
         "initlimit",
@@ -27,7 +27,7 @@ quorate_core::settings! {
         phrase!("Time to wait for a better vote (finalizeWait)"),
         1..=10_000,
         200,
-    );
+    ).following_delay();
     /// `maxNotificationInterval`: the maximum interval between election notifications.
     notification_max: Tick =
         Parameter::milliseconds(
@@ -35,7 +35,7 @@ quorate_core::settings! {
             phrase!("Maximum vote retransmission interval"),
             1..=60_000,
             800,
-        );
+        ).following_delay();
     /// The number of observers. Observers have the highest server IDs.
     observers: usize = Parameter::count(
         "observers",

@@ -1,30 +1,32 @@
 //! The picture of a comparison: each row's client lanes on one time axis, beside its figures.
 
 use quorate_core::text::format_duration;
-use quorate_core::{NodeId, Tick, tr};
+use quorate_core::{Tick, tr};
 use quorate_diagram::{
-    Area, ClientMarkKind, Font, LaneChart, Point, Shape, Size, TimeAxis, shortened, wrap,
+    Area, CROWN, ClientMarkKind, Font, LaneChart, Point, Shape, Size, TimeAxis, shortened, wrap,
 };
-use quorate_scenario::Sites;
 use quorate_simulator::ClientAnomaly;
 
-use crate::{Figure, Row, RowResult, Table, model_limits, sentence};
+use crate::{Figure, Row, RowResult, Table, model_limits, summary};
 
 const MARGIN: f64 = 12.0;
 const LINE: f64 = 16.0;
-const LANE_PITCH: f64 = 16.0;
-const MARK_THICKNESS: f64 = 12.0;
-/// The height of the strip above a row's lanes that marks the time without a leader.
-const STRIP: f64 = 4.0;
-const COLUMN: f64 = 82.0;
-/// If the lanes would be narrower, a line of text replaces the columns.
-const LANES_WIDTH_MIN: f64 = 400.0;
+const LANE_PITCH: f64 = 18.0;
+const MARK_THICKNESS: f64 = 13.0;
+/// The width of a column with a median for each lane.
+const MEDIAN_COLUMN: f64 = 60.0;
+/// The width of the last column, with the stale reads and any other failures.
+const FAILURE_COLUMN: f64 = 132.0;
+/// If the lanes would be narrower, a line of text replaces the last column.
+const LANES_WIDTH_MIN: f64 = 300.0;
+/// The room for the crown before the name of the leader's region.
+const CROWN_WIDTH: f64 = 16.0;
 const TICK_SPACING: f64 = 56.0;
 const PLAY_RADIUS: f64 = 12.0;
 
-const SENTENCE_FONT: Font = Font::regular(17.0);
+const SUMMARY_FONT: Font = Font::regular(17.0);
 const NAME_FONT: Font = Font::bold(15.0);
-const VALUE_FONT: Font = Font::regular(14.0);
+const VALUE_FONT: Font = Font::regular(13.0);
 const SMALL_FONT: Font = Font::regular(12.0);
 const HEADING_FONT: Font = Font::bold(12.0);
 
@@ -35,7 +37,7 @@ pub struct Picture<'a> {
     /// The width in pixels.
     pub width: f64,
     /// The URL that opens a row's run at a time. Without it, the picture is for export, and also
-    /// contains the sentence, the conditions and the model's limits.
+    /// contains the summary, the conditions and the model's limits.
     #[expect(clippy::type_complexity, reason = "an alias would only hide the signature")]
     pub url: Option<&'a dyn Fn(&Row, Tick) -> Option<String>>,
     /// The browsing context in which those URLs open.
@@ -45,8 +47,9 @@ pub struct Picture<'a> {
 /// Draws a picture from top to bottom.
 struct Painter<'a> {
     picture: &'a Picture<'a>,
-    columns: Vec<Figure>,
-    lane_names: Vec<String>,
+    /// The medians that each lane has beside it.
+    medians: Vec<Figure>,
+    has_failure_column: bool,
     axis: TimeAxis,
     /// The horizontal extent of the lanes.
     left: f64,
@@ -64,7 +67,7 @@ impl Picture<'_> {
         if self.url.is_none() {
             let title = table.comparison.scenario().title.as_deref();
             painter.paragraph("", NAME_FONT, title.unwrap_or_default());
-            painter.paragraph("", SENTENCE_FONT, &sentence(table));
+            painter.paragraph("", SUMMARY_FONT, &summary(table));
         }
         painter.header();
         (0..table.results.len()).for_each(|row| painter.row(row));
@@ -83,6 +86,12 @@ fn text(class: &str, x: f64, y: f64, font: Font, anchor: &str, text: &str) -> Sh
     LaneChart::text(class, Point::new(x, y), font, text).set("text-anchor", anchor)
 }
 
+fn crown(center: Point) -> Shape {
+    Shape::group("")
+        .with(Shape::path("client-leader", CROWN).set("transform", "scale(0.65)"))
+        .at(center)
+}
+
 /// Keeps a part that the table of all figures repeats from being read twice.
 fn decorative(shapes: impl IntoIterator<Item = Shape>) -> Shape {
     Shape::group("").set("aria-hidden", "true").with_all(shapes)
@@ -90,30 +99,32 @@ fn decorative(shapes: impl IntoIterator<Item = Shape>) -> Shape {
 
 impl<'a> Painter<'a> {
     fn new(picture: &'a Picture<'a>) -> Self {
-        let Table { comparison, results, .. } = picture.table;
-        let scenario = comparison.scenario();
-        let sites = Sites::new(&scenario.setup, &scenario.actions);
-        let lanes = results.iter().map(|result| result.lanes.0.len()).max().unwrap_or(0);
-        let lane_names = Vec::from_iter((0..lanes as u16).map(NodeId::client).map(|client| {
-            sites.site_of(client).map_or(client.to_string(), |site| format!("{site} {client}"))
-        }));
-        let widest = lane_names.iter().map(|name| SMALL_FONT.width(name)).fold(0.0, f64::max);
-        let left = 2.0 * MARGIN + widest;
+        let table = picture.table;
+        let regions = table.comparison.rows.iter().flat_map(Row::regions);
+        let widest = regions.map(|region| SMALL_FONT.width(&region.name)).fold(0.0, f64::max);
+        let left = 1.5 * MARGIN + CROWN_WIDTH + widest;
 
-        let mut columns = picture.table.main_figures();
-        let mut right = picture.width - 2.0 * MARGIN - COLUMN * columns.len() as f64;
-        if right - left < LANES_WIDTH_MIN {
-            (columns, right) = (Vec::new(), (picture.width - MARGIN).max(left + 1.0));
+        let mut medians = vec![Figure::WriteP50, Figure::ReadP50];
+        medians.retain(|figure| table.has_requests_for(*figure));
+        let mut right = picture.width - MARGIN - MEDIAN_COLUMN * medians.len() as f64;
+        let has_failures = table.has_requests_for(Figure::StaleReads)
+            || (0..table.results.len()).any(|row| !table.failures(row).is_empty());
+        let has_failure_column = has_failures && right - FAILURE_COLUMN - left >= LANES_WIDTH_MIN;
+        if has_failure_column {
+            right -= FAILURE_COLUMN;
         }
-        let marks = || results.iter().flat_map(|result| result.lanes.marks());
-        let faults = || results.iter().flat_map(|result| &result.faults).map(|fault| fault.time);
-        let from = marks().map(|mark| mark.operation.invoked).chain(faults()).min().unwrap_or(0);
+        right = right.max(left + MARK_THICKNESS);
+
+        let marks = || table.results.iter().flat_map(|result| result.lanes.marks());
+        let faults =
+            || table.results.iter().flat_map(|result| &result.faults).map(|fault| fault.time);
+        let from = marks().map(|mark| mark.operation.arrived).chain(faults()).min().unwrap_or(0);
         let to = marks().map(|mark| mark.until).chain(faults()).max().unwrap_or(0);
         let axis = TimeAxis::linear((from, to.max(from + 1)), left..right - MARK_THICKNESS / 2.0);
         Self {
             picture,
-            columns,
-            lane_names,
+            medians,
+            has_failure_column,
             axis,
             left,
             right,
@@ -129,8 +140,8 @@ impl<'a> Painter<'a> {
         LaneChart::horizontal(self.axis.clone(), bounds, self.y + LANE_PITCH / 2.0, LANE_PITCH)
     }
 
-    fn column_right(&self, column: usize) -> f64 {
-        self.picture.width - MARGIN - COLUMN * (self.columns.len() - 1 - column) as f64
+    fn median_right(&self, column: usize) -> f64 {
+        self.right + MEDIAN_COLUMN * (column + 1) as f64
     }
 
     fn paragraph(&mut self, class: &str, font: Font, content: &str) {
@@ -154,19 +165,33 @@ impl<'a> Painter<'a> {
         let faults = faults.into_iter().flatten().map(|fault| (fault.time, fault.action.clone()));
         let (faults, lanes) = self.chart(3).events(0..3, &Vec::from_iter(faults));
         let mut shapes = vec![Shape::group("client-faults").with_all(faults)];
-        self.y += LANE_PITCH * lanes.max(usize::from(!self.columns.is_empty())) as f64;
+        self.y += LANE_PITCH * lanes.max(1) as f64;
         let chart = self.chart(0);
-        let is_inside = |(_, x): &(Tick, f64)| *x < self.picture.width - 2.0 * MARGIN;
+        let is_inside = |(_, x): &(Tick, f64)| *x < self.right - MARGIN;
         let ticks = self.axis.ticks(TICK_SPACING).into_iter().filter(is_inside);
         shapes.extend(ticks.map(|tick| chart.tick_label(tick)));
         self.y += LINE + 2.0;
 
-        for (column, figure) in self.columns.iter().enumerate() {
-            let lines = wrap(HEADING_FONT, figure.heading().as_str(language), COLUMN - 10.0);
-            for (above, line) in lines.iter().rev().enumerate() {
-                let y = self.y - 10.0 - 14.0 * above as f64;
-                shapes.push(text("", self.column_right(column), y, HEADING_FONT, "end", line));
-            }
+        let upper = self.y - 10.0 - LINE;
+        for (column, figure) in self.medians.iter().enumerate() {
+            let kind = match figure {
+                Figure::WriteP50 => tr!(language, "Write" as column),
+                _ => tr!(language, "Read" as column),
+            };
+            let x = self.median_right(column);
+            shapes.push(text("", x, upper, HEADING_FONT, "end", kind));
+            shapes.push(text(
+                "is-dim",
+                x,
+                upper + LINE,
+                SMALL_FONT,
+                "end",
+                tr!(language, "median" as column),
+            ));
+        }
+        if self.has_failure_column && self.picture.table.has_requests_for(Figure::StaleReads) {
+            let heading = Figure::StaleReads.heading().as_str(language);
+            shapes.push(text("", self.picture.width - MARGIN, upper, HEADING_FONT, "end", heading));
         }
         self.shapes.push(decorative(shapes));
     }
@@ -187,32 +212,81 @@ impl<'a> Painter<'a> {
     fn row(&mut self, index: usize) {
         let table = self.picture.table;
         let result = &table.results[index];
+        let top = self.y;
+        let behind = self.shapes.len();
         self.rule();
         self.title(index);
         for warning in table.warnings(index) {
             self.paragraph("is-anomaly", SMALL_FONT, &warning);
         }
-        if self.columns.is_empty() {
-            self.summary(index);
+        if !self.has_failure_column {
+            self.failure_line(index);
         }
-        self.y += STRIP;
-        let lanes = self.lanes(index, result);
-        self.shapes.push(lanes);
+        self.shapes.push(self.lanes(index, result));
+        self.shapes.push(self.medians(index));
 
         let mut height = LANE_PITCH * result.lanes.0.len() as f64;
-        for (column, figure) in self.columns.iter().enumerate() {
-            let (cell, x) = (table.cell(index, *figure), self.column_right(column));
-            let font = Font { is_bold: cell.is_anomaly, ..VALUE_FONT };
-            let class = if cell.is_anomaly { "is-anomaly" } else { "" };
-            let value =
-                text(class, x, self.y + 8.0, font, "end", &shortened(font, cell.value, COLUMN));
-            let range = cell.range.unwrap_or_default();
-            let range = text("is-dim", x, self.y + 8.0 + LINE, Font::regular(11.0), "end", &range);
-            let value = self.figure_link(index, *figure, value);
-            self.shapes.extend([value, decorative([range])]);
-            height = height.max(2.0 * LINE);
+        if self.has_failure_column {
+            height = height.max(self.failure_column(index));
         }
-        self.y += height + 5.0;
+        self.y += height + 6.0;
+        self.shapes.insert(behind, self.fault_bands(result, top));
+    }
+
+    /// Shades the periods of a row's faults, from `top` to the current height.
+    fn fault_bands(&self, result: &RowResult, top: f64) -> Shape {
+        let bands = result.disturbed.iter().filter_map(|period| {
+            let [left, right] = [period.start, period.end]
+                .map(|time| self.axis.position(time).clamp(self.left, self.right));
+            let area = Area { left, top, right: right.max(left + 2.0), bottom: self.y };
+            (left < self.right && right > self.left)
+                .then(|| Shape::rect("client-disturbed", area, 0.0))
+        });
+        decorative(bands)
+    }
+
+    /// The medians of each lane.
+    fn medians(&self, row: usize) -> Shape {
+        let table = self.picture.table;
+        let mut shapes = Vec::new();
+        for region in 0..table.results[row].regions.len() {
+            let y = self.y + LANE_PITCH * (region as f64 + 0.5);
+            for (column, figure) in self.medians.iter().enumerate() {
+                let cell = table.cell(row, Some(region), *figure);
+                let value = shortened(VALUE_FONT, cell.value, MEDIAN_COLUMN - 2.0);
+                let class = if cell.is_anomaly { "is-anomaly" } else { "" };
+                shapes.push(text(class, self.median_right(column), y, VALUE_FONT, "end", &value));
+            }
+        }
+        decorative(shapes)
+    }
+
+    /// The stale reads, with any other failures below them. Returns the height.
+    fn failure_column(&mut self, row: usize) -> f64 {
+        let table = self.picture.table;
+        let x = self.picture.width - MARGIN;
+        let mut height = 0.0;
+        if table.has_requests_for(Figure::StaleReads) {
+            let cell = table.cell(row, None, Figure::StaleReads);
+            let font = Font { is_bold: cell.is_anomaly, ..VALUE_FONT };
+            let class = if cell.is_anomaly { "is-anomaly" } else { "is-dim" };
+            let shape = text(class, x, self.y + LANE_PITCH / 2.0, font, "end", &cell.value);
+            self.shapes.push(self.figure_link(row, Figure::StaleReads, shape));
+            height += LANE_PITCH;
+        }
+        for (figure, failure) in table.failures(row) {
+            let shape = text(
+                "is-anomaly",
+                x,
+                self.y + height + LANE_PITCH / 2.0,
+                SMALL_FONT,
+                "end",
+                &failure,
+            );
+            self.shapes.push(self.figure_link(row, figure, shape));
+            height += LANE_PITCH;
+        }
+        height
     }
 
     /// The row's name, its play button, and its details.
@@ -230,12 +304,12 @@ impl<'a> Painter<'a> {
             );
             x += 2.0 * PLAY_RADIUS + 8.0;
         }
-        let first = results[index].lanes.marks().map(|mark| mark.operation.invoked).min();
+        let first = results[index].lanes.marks().map(|mark| mark.operation.arrived).min();
         let label = tr!(language, "Open the run of {name}", name = row.name(language));
         self.shapes.push(self.link(index, first.unwrap_or(0), Some(&label), title));
         self.y += 2.0 * PLAY_RADIUS;
 
-        let mut details = row.details(language);
+        let mut details = self.picture.table.details(index);
         for fault in results[index].faults.iter().filter(|fault| fault.is_substitute) {
             details += &format!(" · {}", fault.describe(language));
         }
@@ -246,45 +320,43 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// The figures that matter most, on a screen without room for columns.
-    fn summary(&mut self, index: usize) {
+    /// The stale reads and other failures, on a screen without room for their column.
+    fn failure_line(&mut self, row: usize) {
         let table = self.picture.table;
-        let mut x = MARGIN;
-        for figure in table.main_figures() {
-            let cell = table.cell(index, figure);
-            if !cell.is_anomaly && !matches!(figure, Figure::Write | Figure::StaleReads) {
-                continue;
-            }
-            let language = table.language;
-            let content =
-                [figure.heading().as_str(language), tr!(language, ": "), &cell.value].concat();
-            let font = Font { is_bold: cell.is_anomaly, ..SMALL_FONT };
-            if x > MARGIN && x + font.width(&content) > self.picture.width - MARGIN {
-                (x, self.y) = (MARGIN, self.y + 2.0 * PLAY_RADIUS);
-            }
-            let class = if cell.is_anomaly { "is-anomaly" } else { "" };
-            let shape = text(class, x, self.y + 9.0, font, "start", &content);
-            self.shapes.push(self.figure_link(index, figure, shape));
-            x += font.width(&content) + MARGIN;
+        let mut failures = table.failures(row);
+        if let count @ 1.. = table.results[row].report.stale_reads.len() {
+            let stale = tr!(table.language, "{count} stale read" | "{count} stale reads");
+            failures.insert(0, (Figure::StaleReads, stale));
         }
-        self.y += LINE + 2.0;
+        if failures.is_empty() {
+            return;
+        }
+        let mut x = MARGIN;
+        for (figure, failure) in failures {
+            let width = HEADING_FONT.width(&failure);
+            if x > MARGIN && x + width > self.picture.width - MARGIN {
+                x = MARGIN;
+                self.y += 2.0 * PLAY_RADIUS;
+            }
+            let shape = text("is-anomaly", x, self.y + 9.0, HEADING_FONT, "start", &failure);
+            self.shapes.push(self.figure_link(row, figure, shape));
+            x += width + MARGIN;
+        }
+        self.y += LINE + 4.0;
     }
 
-    /// Links an anomaly or the longest wait to the operation that shows it.
+    /// Links an anomaly to the operation that shows it.
     fn figure_link(&self, row: usize, figure: Figure, shape: Shape) -> Shape {
         let Table { comparison, results, language, .. } = self.picture.table;
-        let (result, marks) = (&results[row], results[row].lanes.marks());
-        let time = match figure {
-            Figure::LongestWait => marks.max_by_key(|mark| mark.wait()).map(|mark| mark.until),
-            _ => result.anomalies.iter().find(|it| figure.shows(it)).and_then(ClientAnomaly::time),
-        };
+        let anomaly = results[row].anomalies.iter().find(|anomaly| figure.shows(anomaly));
+        let time = anomaly.and_then(ClientAnomaly::time);
         let Some(time) = time else { return decorative([shape]) };
         let name = tr!(
             language,
             "{name}, {figure}: {value}. Open the run at {time}",
             name = comparison.rows[row].name(language),
             figure = figure.heading().as_str(language),
-            value = self.picture.table.cell(row, figure).value,
+            value = self.picture.table.cell(row, None, figure).value,
             time = format_duration(time)
         );
         self.link(row, time, Some(&name), shape)
@@ -292,23 +364,23 @@ impl<'a> Painter<'a> {
 
     fn lanes(&self, index: usize, result: &RowResult) -> Shape {
         let chart = self.chart(result.lanes.0.len());
-        let band = |class, period: &std::ops::Range<Tick>, top, bottom| {
-            let [left, right] = [period.start, period.end]
-                .map(|it| self.axis.position(it).clamp(self.left, self.right));
-            let area = Area { left, top, right: right.max(left + 2.0), bottom };
-            (left < self.right).then(|| Shape::rect(class, area, 0.0))
-        };
-        let (top, bottom) = (self.y - STRIP, chart.bounds.bottom);
-        let mut shapes = Vec::from_iter(
-            result.disturbed.iter().filter_map(|it| band("client-disturbed", it, top, bottom)),
-        );
-        for period in result.leaderless.iter().flatten() {
-            let strip = band("client-leaderless", period, top, self.y);
-            shapes.extend(strip.map(|strip| self.link(index, period.start, None, strip)));
-        }
-        for (lane, name) in self.lane_names.iter().enumerate().take(result.lanes.0.len()) {
-            let y = chart.point(lane, 0).y;
-            shapes.push(text("is-dim", self.left - MARGIN, y, SMALL_FONT, "end", name));
+        let mut shapes = Vec::new();
+        let row = &self.picture.table.comparison.rows[index];
+        let sites = row.sites();
+        let leader_site = result.leader().and_then(|leader| sites.site_of(leader));
+        for (lane, region) in row.regions().iter().enumerate() {
+            // Without a track, the random gaps between requests would look like outages.
+            shapes.push(Shape::rect(
+                "client-track",
+                chart.span(lane, self.left..self.right, MARK_THICKNESS),
+                2.0,
+            ));
+            let end = Point::new(self.left - MARGIN / 2.0, chart.point(lane, 0).y);
+            shapes.push(text("is-dim", end.x, end.y, SMALL_FONT, "end", &region.name));
+            if leader_site == Some(&region.name) {
+                let x = end.x - SMALL_FONT.width(&region.name) - CROWN_WIDTH / 2.0 - 1.0;
+                shapes.push(crown(Point::new(x, end.y)));
+            }
         }
         let language = self.picture.table.language;
         shapes.extend(result.lanes.shapes(&chart, MARK_THICKNESS, &|mark, shape| {
@@ -319,7 +391,7 @@ impl<'a> Painter<'a> {
 
     /// Explains the marks that occur.
     fn legend(&mut self) {
-        let Table { results, language, .. } = self.picture.table;
+        let Table { comparison, results, language, .. } = self.picture.table;
         let area = |bottom: f64| Area { left: 0.0, top: -bottom, right: 16.0, bottom };
         let mut entries = Vec::new();
         for kind in ClientMarkKind::ALL {
@@ -327,13 +399,15 @@ impl<'a> Painter<'a> {
                 entries.push((kind.symbol(), kind.label().as_str(language)));
             }
         }
-        if results.iter().any(|result| Figure::Leaderless.value(result) > Some(0)) {
-            let strip = Shape::rect("client-leaderless", area(STRIP / 2.0), 0.0);
-            entries.push((strip, tr!(language, "no leader or ring")));
+        let mut rows = comparison.rows.iter().zip(results);
+        if rows.any(|(row, result)| {
+            result.leader().is_some_and(|node| row.sites().site_of(node).is_some())
+        }) {
+            entries.push((crown(Point::new(8.0, 0.0)), tr!(language, "leader at the start")));
         }
         if results.iter().any(|result| !result.disturbed.is_empty()) {
             let band = Shape::rect("client-disturbed", area(MARK_THICKNESS / 2.0), 0.0);
-            entries.push((band, tr!(language, "node down or link cut")));
+            entries.push((band, tr!(language, "during a fault")));
         }
 
         self.rule();

@@ -1,102 +1,91 @@
-//! Simulates one row, and notes what the client report cannot know: the nodes that each fault hit,
-//! and the time without a leader.
+//! Simulates one row, and notes what the client report cannot know: the leaders, the faults, and
+//! the traffic during the probe.
 
 use std::ops::Range;
 
 use quorate_core::status::{Ability, ProtocolStatus};
-use quorate_core::{Language, NodeId, Status, Text, Tick, tr};
-use quorate_diagram::ClientLanes;
-use quorate_scenario::{Sites, end_time, readable_action};
+use quorate_core::{NodeId, SortedSet, Text, Tick};
+use quorate_diagram::{ClientLanes, ClientMark};
+use quorate_scenario::{Scenario, Sites, end_time};
 use quorate_simulator::{
-    Action, ClientAnomaly, ClientReport, Detail, Event, EventKind, NodeRole, PropertyStatus,
-    Record, Run, Timestamp, World,
+    Action, ActionFault, Caveat, ClientAnomaly, ClientFigures, ClientReport, Detail, Event,
+    EventKind, PropertyStatus, Record, Run, Timestamp, World,
 };
 
-use crate::Row;
+use crate::fault::{NetworkConditions, Periods, has_lasting_fault};
+use crate::{Fault, Figure, Region, Row};
 
-/// The limit of one run, in units of [`World::work`]. A built-in scenario needs under 1% of it.
-const WORK_MAX: u64 = 4_000_000;
-
-/// An action that changes the nodes or the network during the run.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Fault {
-    /// Its time.
-    pub time: Tick,
-    /// The action, as in a script.
-    pub action: String,
-    /// The nodes that it hit. For a cut, they are those on its first side.
-    pub nodes: Vec<NodeId>,
-    /// The reason why its role matched no node.
-    pub mismatch: Option<Text>,
-    /// True if the protocol has no leader, so that the first client's server stood in for it.
-    pub(crate) is_substitute: bool,
-}
-
-impl Fault {
-    /// Names the nodes that the action hit.
-    #[must_use]
-    pub fn describe(&self, language: Language) -> String {
-        let nodes = String::from_iter(self.nodes.iter().map(NodeId::to_string));
-        let target = match self.mismatch {
-            Some(_) => tr!(language, "matched no node").to_owned(),
-            None if self.is_substitute => tr!(language, "{nodes}, the server of X"),
-            None if nodes.is_empty() || self.action.contains(&nodes) => return self.action.clone(),
-            None => nodes,
-        };
-        format!("{} → {target}", self.action)
-    }
-}
-
-/// The periods in which a condition held.
-#[derive(Clone, Default)]
-struct Periods {
-    closed: Vec<Range<Tick>>,
-    since: Option<Tick>,
-}
-
-impl Periods {
-    fn note(&mut self, now: Tick, holds: bool) {
-        if holds {
-            self.since.get_or_insert(now);
-        } else if let Some(since) = self.since.take() {
-            self.closed.push(since..now);
-        }
-    }
-
-    /// The nonempty parts of the periods that lie in a window.
-    fn within(mut self, window: &Range<Tick>) -> Vec<Range<Tick>> {
-        self.note(window.end, false);
-        let clip = |it: Range<Tick>| it.start.max(window.start)..it.end.min(window.end);
-        self.closed.into_iter().map(clip).filter(|it| !it.is_empty()).collect()
-    }
-}
+/// The limit of one run, in units of [`World::work`].
+pub(crate) const WORK_MAX: u64 = 4_000_000;
 
 /// What the clients of one row experienced.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RowResult {
     /// The client report.
     pub report: ClientReport,
-    /// Every operation.
+    /// The figures of each of the row's [regions](Row::regions).
+    pub regions: Vec<ClientFigures>,
+    /// The requests of each region.
     pub lanes: ClientLanes,
     /// The first anomaly of each kind.
     pub anomalies: Vec<ClientAnomaly>,
     /// The faults, in order.
     pub faults: Vec<Fault>,
-    /// The periods in which a node was not running, or a link was cut.
+    /// The periods that the faults covered.
     pub disturbed: Vec<Range<Tick>>,
-    /// The periods from the first request on without a working leader or ring, or `None` if the
-    /// protocol needs neither.
-    pub leaderless: Option<Vec<Range<Tick>>>,
-    /// The IDs of the violated properties.
-    pub violations: Vec<&'static str>,
-    /// The client timeout at the end.
+    /// The cluster when the probe's first request arrived, if one did.
+    pub(crate) start: Option<Start>,
+    /// The number of leaders that took over after that, or `None` if the protocol elects none.
+    pub(crate) leader_changes: Option<u64>,
+    /// The longest period from then on without a working leader or ring, if that can be known.
+    pub(crate) leaderless: Option<Tick>,
+    pub(crate) window: Window,
+    /// The violated properties.
+    pub violations: Vec<Violation>,
+    /// The fault, if any, after which the protocol no longer promises anything.
+    pub lost_safety: Option<Caveat>,
+    /// True if a request had to wait for a session.
+    pub(crate) has_run_out_of_sessions: bool,
+    /// The client timeout of the last probe.
     pub client_timeout: Tick,
     /// The time that the run reached.
     pub time: Tick,
+    /// Its cost, in units of [`World::work`].
+    pub(crate) work: u64,
     /// False if the run stopped at a limit, so that the figures are incomplete.
     pub is_finished: bool,
     /// True if the run finished, and every check reached a verdict.
     pub is_conclusive: bool,
+}
+
+/// A violated property.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Violation {
+    /// Its ID.
+    pub property: &'static str,
+    /// The assumption of the protocol that the run had broken, if any.
+    pub assumption: Option<Text>,
+}
+
+/// The cluster when the probe's first request arrived.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Start {
+    pub(crate) time: Tick,
+    pub(crate) leader: Option<NodeId>,
+    /// The node that should have led.
+    pub(crate) favorite: Option<NodeId>,
+    /// False if the protocol needs a leader or a ring, and had none.
+    pub(crate) is_ready: bool,
+}
+
+/// The second half of the last probe. By then, a steady load has reached a steady state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Window {
+    pub(crate) period: Range<Tick>,
+    /// The messages that nodes sent to other nodes.
+    pub(crate) messages: u64,
+    /// The requests that were served.
+    pub(crate) responses: u64,
 }
 
 /// A row that is being simulated.
@@ -105,26 +94,45 @@ pub struct RowRun {
     record: Record,
     end: Timestamp,
     sites: Sites,
+    regions: Vec<Region>,
     faults: Vec<Fault>,
-    /// Each node's status, role and epoch when the cluster's status was last read.
-    roles: Vec<(Status, Option<(&'static str, u64)>)>,
+    initial_network: NetworkConditions,
+    has_changed_network: bool,
     disturbed: Periods,
+    start: Option<Start>,
+    /// Each epoch that has had an active leader, with that leader.
+    leaders: SortedSet<(u64, NodeId)>,
+    leaders_at_start: usize,
+    /// `None` if the run's faults make the status of the cluster unreliable.
     leaderless: Option<Periods>,
+    window: Window,
 }
 
 impl RowRun {
     /// Starts the row's run.
     #[must_use]
-    pub fn new(Row { scenario, .. }: &Row) -> Self {
+    pub fn new(row: &Row) -> Self {
+        let run = row.scenario.start();
+        let (_, probe) = row.last_probe();
         Self {
-            run: scenario.start(),
-            record: Record::new(Detail::Actions),
-            end: end_time(scenario),
-            sites: Sites::new(&scenario.setup, &scenario.actions),
+            initial_network: NetworkConditions::of(run.world()),
+            run,
+            record: Record::new(Detail::Steps),
+            end: end_time(&row.scenario),
+            sites: row.sites(),
+            regions: row.regions(),
             faults: Vec::new(),
-            roles: vec![(Status::Crashed, None); scenario.setup.nodes.into()],
+            has_changed_network: false,
             disturbed: Periods::default(),
-            leaderless: None,
+            start: None,
+            leaders: SortedSet::new(),
+            leaders_at_start: 0,
+            leaderless: has_only_clean_faults(&row.scenario).then(Periods::default),
+            window: Window {
+                period: probe.start.midpoint(probe.end)..probe.end,
+                messages: 0,
+                responses: 0,
+            },
         }
     }
 
@@ -147,39 +155,74 @@ impl RowRun {
             if done >= pause {
                 return false;
             }
-            let applied = self.run.applied();
             self.run.step(&mut self.record);
-            let world = self.run.world();
-            let events = self.record.events.drain(..);
-            self.faults.extend(events.filter_map(|event| fault(&event, world, &self.sites)));
-            // Reading the cluster's status costs more than an event does. A leader can start to
-            // work without a change of roles, but cannot stop.
-            let is_leaderless = self.leaderless.as_ref().is_some_and(|it| it.since.is_some());
-            if self.update_roles() || self.run.applied() > applied || is_leaderless {
-                self.observe();
+            while let Some(event) = self.record.events.pop_front() {
+                self.observe(&event);
             }
         }
         true
     }
 
-    /// Returns true if any node's status, role or epoch has changed.
-    fn update_roles(&mut self) -> bool {
-        let mut has_changed = false;
-        for (known, process) in self.roles.iter_mut().zip(self.run.world().processes()) {
-            let current = (process.status, process.node.summary().map(|it| (it.role.id, it.epoch)));
-            has_changed |= std::mem::replace(known, current) != current;
+    fn observe(&mut self, event: &Event) {
+        let is_action = matches!(event.kind, EventKind::Action(_));
+        if is_action {
+            self.observe_action(event);
         }
-        has_changed
+        if self.window.period.contains(&event.timestamp.tick) {
+            let links = event.sent.iter().map(|sent| sent.message).filter(|id| id.copy == 0);
+            let between_nodes =
+                links.filter(|id| id.from != id.to && !id.from.is_client() && !id.to.is_client());
+            self.window.messages += between_nodes.count() as u64;
+        }
+
+        // Reading the cluster's status costs more than an event does. A leader can start to work
+        // without a change of roles, but cannot stop.
+        let is_leaderless = self.leaderless.as_ref().is_some_and(Periods::is_open);
+        if is_action || changes_state(event) || is_leaderless {
+            self.observe_cluster(event);
+        }
+        if self.start.is_none() && matches!(event.kind, EventKind::WorkloadRequest) {
+            self.observe_start();
+        }
     }
 
-    fn observe(&mut self) {
+    fn observe_action(&mut self, event: &Event) {
         let world = self.run.world();
-        let is_down = self.roles.iter().any(|(status, _)| *status != Status::Up);
-        self.disturbed.note(world.now(), world.has_cuts() || is_down && !world.is_booting());
-        let works = has_working_leader(world);
-        if works.is_some() || self.leaderless.is_some() {
-            self.leaderless.get_or_insert_default().note(world.now(), works != Some(true));
+        self.faults.extend(Fault::of_event(event, world, &self.sites));
+        let network = NetworkConditions::of(world);
+        if world.now() == 0 {
+            self.initial_network = network;
+        } else {
+            self.has_changed_network = network != self.initial_network;
         }
+    }
+
+    fn observe_cluster(&mut self, event: &Event) {
+        let world = self.run.world();
+        self.disturbed.note(world.now(), self.has_changed_network || has_lasting_fault(world));
+        if let Some(leaderless) = &mut self.leaderless {
+            leaderless.note(world.now(), has_working_leader(world) == Some(false));
+        }
+        if let Some(summary) = event.after.and_then(|after| after.summary)
+            && summary.role.has_crown
+        {
+            self.leaders.insert((summary.epoch, event.location.expect("a state has a node")));
+        }
+    }
+
+    fn observe_start(&mut self) {
+        let world = self.run.world();
+        let has_crown = |node: &NodeId| {
+            let summary = world.processes()[node.index()].node.summary();
+            summary.is_some_and(|summary| summary.role.has_crown)
+        };
+        self.leaders_at_start = self.leaders.len();
+        self.start = Some(Start {
+            time: world.now(),
+            leader: world.leader().filter(has_crown),
+            favorite: world.favored_node(),
+            is_ready: has_working_leader(world) != Some(false),
+        });
     }
 
     /// The simulator, for the sentences that describe an anomaly.
@@ -194,19 +237,31 @@ impl RowRun {
         let reached = if is_finished { self.end } else { self.run.world().timestamp() };
         let is_history_known = self.run.finish(reached);
         let world = self.run.world();
-        let lanes = ClientLanes::new(world);
-        let first = lanes.marks().map(|mark| mark.operation.invoked).min().unwrap_or(0);
-        let violated = world.results().filter(|it| it.status == PropertyStatus::Violated);
-        let violations = Vec::from_iter(violated.map(|verdict| verdict.property.id));
+
+        let clients = || self.regions.iter().map(|region| &*region.clients);
+        let lanes = ClientLanes::new(world).grouped(clients());
+        let served = lanes.marks().filter_map(|mark| mark.operation.served_at());
+        let responses = served.filter(|time| self.window.period.contains(time)).count() as u64;
+        let violations = violations(world);
         RowResult {
             report: world.client_report(),
+            regions: clients().map(|clients| world.client_figures(clients)).collect(),
             lanes,
             anomalies: world.anomalies(),
             faults: self.faults.clone(),
-            disturbed: self.disturbed.clone().within(&(0..reached.tick)),
-            leaderless: self.leaderless.clone().map(|it| it.within(&(first..reached.tick))),
+            disturbed: self.disturbed.within(&(0..reached.tick)),
+            start: self.start,
+            leader_changes: self.leader_changes(),
+            leaderless: self.longest_leaderless_period(reached.tick),
+            window: Window { responses, ..self.window.clone() },
+            lost_safety: world.lost_safety(),
+            has_run_out_of_sessions: world
+                .clients()
+                .iter()
+                .any(quorate_simulator::Client::has_run_out_of_sessions),
             client_timeout: world.client_timeout(),
             time: reached.tick,
+            work: world.work(),
             is_finished,
             is_conclusive: is_finished
                 && is_history_known
@@ -214,10 +269,77 @@ impl RowRun {
             violations,
         }
     }
+
+    /// The status of all nodes, which tells what kind of protocol this is.
+    fn status(&self) -> Option<ProtocolStatus> {
+        let world = self.run.world();
+        world.status(&Vec::from_iter((0..world.setup().nodes).map(NodeId::new)))
+    }
+
+    fn leader_changes(&self) -> Option<u64> {
+        self.start?;
+        let has_leaders =
+            self.run.world().setup().protocol.meta().roles.iter().any(|role| role.has_crown);
+        // The coordinator of transactions is not elected.
+        let elects = has_leaders && !matches!(self.status(), Some(ProtocolStatus::Transaction(_)));
+        elects.then_some((self.leaders.len() - self.leaders_at_start) as u64)
+    }
+
+    fn longest_leaderless_period(&self, end: Tick) -> Option<Tick> {
+        let (ProtocolStatus::Log(_) | ProtocolStatus::Ring(_)) = self.status()? else {
+            return None;
+        };
+        let periods = self.leaderless.as_ref()?.within(&(self.start?.time..end));
+        Some(periods.iter().map(|period| period.end - period.start).max().unwrap_or(0))
+    }
+}
+
+fn violations(world: &World) -> Vec<Violation> {
+    let violated = world.results().filter(|verdict| verdict.status == PropertyStatus::Violated);
+    let violations = violated.map(|verdict| Violation {
+        property: verdict.property.id,
+        assumption: verdict
+            .site
+            .and_then(|site| site.assumption)
+            .map(|assumption| assumption.text()),
+    });
+    violations.collect()
+}
+
+/// True if the event changed its node's status, role or epoch.
+fn changes_state(event: &Event) -> bool {
+    let [before, after] = [event.before, event.after].map(|snapshot| {
+        snapshot
+            .map(|node| (node.status, node.summary.map(|summary| (summary.role.id, summary.epoch))))
+    });
+    before != after
+}
+
+/// True if nodes are only ever stopped or cut off in both directions. Under any other fault, the
+/// sides of the network do not tell whether a leader can reach its followers.
+fn has_only_clean_faults(scenario: &Scenario) -> bool {
+    let network = scenario.setup.network;
+    let is_reliable =
+        [network.loss, network.tail, network.duplication].iter().all(|rate| rate.numerator == 0);
+    is_reliable
+        && scenario.actions.iter().all(|scheduled| match &scheduled.action {
+            Action::Cut { one_way, .. } => !one_way,
+            Action::Delay { .. } => scheduled.at.tick == 0,
+            Action::Crash(_)
+            | Action::Start(_)
+            | Action::Pause(_)
+            | Action::Resume(_)
+            | Action::ByRole(..)
+            | Action::Isolate(_)
+            | Action::Partition(_)
+            | Action::Heal { .. }
+            | Action::HealAll => true,
+            action => action.fault() == ActionFault::None,
+        })
 }
 
 /// Whether a leader can commit, or the largest side has installed one ring. Returns `None` if the
-/// protocol needs neither, or no node is running.
+/// protocol needs neither.
 fn has_working_leader(world: &World) -> Option<bool> {
     for side in world.running_sides().iter().rev() {
         match world.status(side)? {
@@ -232,45 +354,36 @@ fn has_working_leader(world: &World) -> Option<bool> {
             _ => return None,
         }
     }
-    world.running_nodes().first().map(|_| false)
+    Some(false)
 }
 
-/// Returns `None` for the actions of clients, and for those that only set the scene.
-fn fault(event: &Event, world: &World, sites: &Sites) -> Option<Fault> {
-    let EventKind::Action(action) = &event.kind else { return None };
-    let time = event.timestamp.tick;
-    let nodes = match event.resolved_action()? {
-        Action::Request { .. }
-        | Action::RequestVia { .. }
-        | Action::Retry { .. }
-        | Action::ExpireRequest(_)
-        | Action::Probe(_)
-        | Action::Site { .. } => return None,
-        Action::Delay { .. } if time == 0 => return None,
-        Action::Crash(nodes)
-        | Action::Start(nodes)
-        | Action::Pause(nodes)
-        | Action::Resume(nodes)
-        | Action::Cut { left: nodes, .. } => {
-            nodes.iter().filter(|member| !member.is_client()).collect()
-        }
-        Action::Wipe(node)
-        | Action::Disk { node, .. }
-        | Action::SlowDisk { node, .. }
-        | Action::Skew { node, .. }
-        | Action::ClockJump { node, .. } => vec![*node],
-        _ => Vec::new(),
-    };
-    let meta = world.setup().protocol.meta();
-    let role = match *action {
-        Action::ByRole(_, role) => Some(role),
-        _ => None,
-    };
-    Some(Fault {
-        time,
-        action: readable_action(action, meta, sites),
-        nodes,
-        mismatch: event.rejection.filter(|_| role.is_some() && event.resolved.is_none()),
-        is_substitute: role == Some(NodeRole::Leader) && !meta.roles.iter().any(|it| it.is_leader),
-    })
+impl RowResult {
+    /// The leader when the probe's first request arrived.
+    #[must_use]
+    pub fn leader(&self) -> Option<NodeId> {
+        self.start?.leader
+    }
+
+    /// True if every region was still being served reads, or writes, when the run ended. A stall
+    /// that never ends then means a backlog, and not an outage.
+    pub(crate) fn is_still_serving(&self, stall: Figure) -> bool {
+        let since = self.time.saturating_sub(self.client_timeout);
+        let is_recent = |mark: &ClientMark| {
+            mark.operation.is_write() == (stall == Figure::WriteStall)
+                && mark.operation.served_at() >= Some(since)
+        };
+        self.lanes.0.iter().all(|lane| lane.iter().any(is_recent))
+    }
+
+    /// True if the history is not linearizable, and no other anomaly explains that.
+    pub(crate) fn is_only_nonlinearizable(&self) -> bool {
+        matches!(self.anomalies[..], [ClientAnomaly::NotLinearizable(_)])
+    }
+}
+
+impl Start {
+    /// The leader, if it is not the node that should have led.
+    pub(crate) fn unexpected_leader(self) -> Option<NodeId> {
+        self.leader.filter(|leader| self.favorite.is_some_and(|favorite| favorite != *leader))
+    }
 }

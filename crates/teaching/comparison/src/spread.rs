@@ -1,21 +1,30 @@
-//! A row's figures over several seeds. Where the leader happens to be decides many of them.
+//! A row's figures over several seeds, each with other arrivals, delays and timeouts.
 
 use std::ops::Range;
 
-use quorate_core::CompactSort;
+use quorate_core::{CompactSort, SortedMap};
 
-use crate::{Comparison, Figure, Row, RowResult};
+use crate::run::WORK_MAX;
+use crate::{Comparison, Figure, Row, RowResult, Value};
 
-/// The default number of seeds, starting with the scenario's.
-pub const SEEDS: u64 = 20;
+const SEEDS_MAX: u64 = 20;
+
+/// A figure of all clients, or of the region with this index.
+type Scope = (Figure, Option<usize>);
+
+/// The number of seeds that together cost no more than one run may, judging by the first seed.
+pub fn default_seeds<'a>(first_seed: impl IntoIterator<Item = &'a RowResult>) -> u64 {
+    let work: u64 = first_seed.into_iter().map(|result| result.work).sum();
+    (WORK_MAX / work.max(1)).clamp(1, SEEDS_MAX)
+}
 
 /// What one seed contributes to a [`Spread`].
 #[derive(Clone, Debug)]
 pub struct Sample {
     seed: u64,
     /// `None` if the run stopped early or escaped a fault, which would flatter the ranges.
-    values: Option<[Option<u64>; Figure::RANGED.len()]>,
-    has_timeouts: bool,
+    values: Option<Vec<(Scope, Value)>>,
+    has_unfair_start: bool,
     is_conclusive: bool,
     violation: Option<&'static str>,
 }
@@ -24,13 +33,21 @@ impl Sample {
     /// Summarizes the row's run.
     #[must_use]
     pub fn new(row: &Row, result: &RowResult) -> Self {
-        let counts = result.is_finished && result.faults.iter().all(|it| it.mismatch.is_none());
+        let counts = result.is_finished && !result.faults.iter().any(|fault| fault.is_unmatched);
+        let overall = Figure::ALL.into_iter().chain(Figure::SECONDARY).map(|figure| (figure, None));
+        let by_region = (0..result.regions.len())
+            .flat_map(|region| Figure::BY_REGION.map(|figure| (figure, Some(region))));
+        let values = overall
+            .chain(by_region)
+            .filter_map(|(figure, region)| Some(((figure, region), figure.value(result, region)?)));
         Self {
             seed: row.scenario.setup.seed,
-            values: counts.then(|| Figure::RANGED.map(|(figure, _)| figure.value(result))),
-            has_timeouts: counts && result.report.has_timeouts,
+            values: counts.then(|| values.collect()),
+            has_unfair_start: result
+                .start
+                .is_some_and(|start| !start.is_ready || start.unexpected_leader().is_some()),
             is_conclusive: counts && result.is_conclusive,
-            violation: result.violations.first().copied(),
+            violation: result.violations.first().map(|violation| violation.property),
         }
     }
 }
@@ -39,23 +56,23 @@ impl Sample {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FigureRange {
     /// The minimum.
-    pub min: u64,
+    pub min: Value,
     /// The median, or the lower of the two middle values.
-    pub median: u64,
+    pub median: Value,
     /// The maximum.
-    pub max: u64,
+    pub max: Value,
 }
 
 /// A row's figures over several seeds.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Spread {
-    values: [Vec<u64>; Figure::RANGED.len()],
+    values: SortedMap<Scope, Vec<Value>>,
     /// The number of seeds, including the omitted ones.
     pub seeds: u64,
     /// The number of seeds whose run stopped early, or had a role that matched no node.
     pub omitted: u64,
-    /// True if a request timed out with any other seed.
-    pub has_timeouts: bool,
+    /// The number of seeds in which the first request found another leader than it should, or none.
+    pub(crate) unfair_starts: u64,
     /// True if any seed was omitted, or had a check without a verdict.
     pub is_inconclusive: bool,
     /// The lowest seed that violated a property, and that property.
@@ -67,22 +84,25 @@ impl Spread {
     pub fn add(&mut self, sample: &Sample) {
         self.seeds += 1;
         self.omitted += u64::from(sample.values.is_none());
-        self.has_timeouts |= sample.has_timeouts;
+        self.unfair_starts += u64::from(sample.has_unfair_start);
         self.is_inconclusive |= !sample.is_conclusive;
         let violation = sample.violation.map(|property| (sample.seed, property));
         self.violation = self.violation.into_iter().chain(violation).min();
-        for (values, value) in self.values.iter_mut().zip(sample.values.unwrap_or_default()) {
-            values.extend(value);
+        for (scope, value) in sample.values.iter().flatten() {
+            self.values.get_or_insert_with(*scope, Vec::new).push(*value);
         }
     }
 
     /// The range over the seeds for which the figure is known.
     #[must_use]
-    pub fn range(&self, figure: Figure) -> Option<FigureRange> {
-        let mut values = self.values.get(figure as usize)?.clone();
+    pub fn range(&self, figure: Figure, region: Option<usize>) -> Option<FigureRange> {
+        let mut values = self.values.get(&(figure, region))?.clone();
         values.compact_sort_by(Ord::cmp);
-        let (min, max) = (*values.first()?, *values.last()?);
-        Some(FigureRange { min, median: values[(values.len() - 1) / 2], max })
+        Some(FigureRange {
+            min: *values.first()?,
+            median: values[(values.len() - 1) / 2],
+            max: *values.last()?,
+        })
     }
 }
 

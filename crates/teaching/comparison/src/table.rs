@@ -1,10 +1,11 @@
 //! Puts the figures of a comparison into words.
 
 use quorate_core::text::format_duration;
-use quorate_core::{Language, tr};
-use quorate_simulator::Action;
+use quorate_core::{Consistency, Language, tr};
+use quorate_scenario::transport_name;
+use quorate_simulator::{Pace, Setup};
 
-use crate::{Comparison, Figure, RowResult, Spread};
+use crate::{Comparison, Figure, RowResult, Spread, TimeoutFit, Value};
 
 /// The results of all rows.
 #[derive(Clone, Copy)]
@@ -41,134 +42,258 @@ pub fn model_limits(language: Language) -> &'static str {
 }
 
 impl Table<'_> {
+    /// The figures that these runs can have.
+    #[must_use]
+    pub fn all_figures(&self) -> Vec<Figure> {
+        let figures = Figure::ALL.into_iter().filter(|figure| !figure.needs_cost());
+        figures.chain([Figure::Leaderless]).collect()
+    }
+
     /// The figures that say something about these runs.
     #[must_use]
     pub fn main_figures(&self) -> Vec<Figure> {
-        let any = |is_true: &dyn Fn(&RowResult) -> bool| self.results.iter().any(is_true);
-        let is_shown = |figure: &Figure| match figure {
-            Figure::Write | Figure::Read | Figure::LongestWait | Figure::StaleReads => true,
-            Figure::Leaderless => any(&|result| figure.value(result) > Some(0)),
-            Figure::Outage => any(&|result| result.report.has_timeouts),
-            Figure::LostWrites | Figure::DivergedKeys => any(&|result| figure.is_anomaly(result)),
-            Figure::Linearizable => any(&RowResult::is_only_nonlinearizable),
-            Figure::Unanswered | Figure::Messages => false,
+        let is_disturbed = self
+            .results
+            .iter()
+            .any(|result| !result.faults.is_empty() || result.report.has_timeouts);
+        let is_shown = |figure: &Figure| {
+            let is_known_in_each_region = |result: &RowResult| {
+                (0..result.regions.len()).all(|region| figure.value(result, Some(region)).is_some())
+            };
+            match figure {
+                Figure::WriteP50 | Figure::ReadP50 | Figure::StaleReads => {
+                    self.has_requests_for(*figure)
+                }
+                Figure::WriteStall | Figure::ReadStall if is_disturbed => {
+                    self.has_requests_for(*figure)
+                }
+                Figure::WriteP99 | Figure::ReadP99 => {
+                    self.results.iter().any(is_known_in_each_region)
+                }
+                _ => self.results.iter().any(|result| figure.is_anomaly_in(result)),
+            }
         };
         Figure::ALL.into_iter().filter(is_shown).collect()
     }
 
-    /// One figure of one row.
-    #[must_use]
-    pub fn cell(&self, row: usize, figure: Figure) -> Cell {
-        let (result, language) = (&self.results[row], self.language);
-        let value = match (figure, figure.value(result)) {
-            // Without a timeout, the clients' waits overlap only because the links are slow.
-            (Figure::Outage, _) if !result.report.has_timeouts => "–".to_owned(),
-            (Figure::Leaderless, None) => "–".to_owned(),
-            (_, None) => tr!(language, "unknown" as figure).to_owned(),
-            (Figure::Linearizable, Some(0)) => tr!(language, "no" as figure).to_owned(),
-            (Figure::Linearizable, Some(_)) => tr!(language, "yes" as figure).to_owned(),
-            (
-                Figure::Write | Figure::Read | Figure::LongestWait | Figure::Messages,
-                Some(value),
-            ) => figure.format(value),
-            (_, Some(0)) => tr!(language, "none" as figure).to_owned(),
-            (Figure::StaleReads, Some(count)) => {
-                tr!(language, "{count} of {total}" as reads, total = result.report.total.reads)
+    /// False for a figure of reads in a run without any, and likewise for writes.
+    pub(crate) fn has_requests_for(&self, figure: Figure) -> bool {
+        self.results.iter().map(|result| &result.report.total).any(|total| match figure {
+            Figure::WriteP50 | Figure::WriteP99 | Figure::WriteStall => total.writes.requests > 0,
+            Figure::ReadP50 | Figure::ReadP99 | Figure::ReadStall | Figure::StaleReads => {
+                total.reads.requests > 0
             }
-            (Figure::DivergedKeys, Some(_)) => {
+            _ => true,
+        })
+    }
+
+    /// One figure of one row, for all clients or for the region with this index.
+    #[must_use]
+    pub fn cell(&self, row: usize, region: Option<usize>, figure: Figure) -> Cell {
+        let language = self.language;
+        let result = &self.results[row];
+        let value = figure.value(result, region);
+        let text = match (figure, value) {
+            _ if region.is_some() && !Figure::BY_REGION.contains(&figure) => String::new(),
+            (Figure::LeaderChanges | Figure::Leaderless, None) => "–".to_owned(),
+            (_, None) => tr!(language, "unknown" as figure).to_owned(),
+            (Figure::Linearizable | Figure::MessagesPerRequest, Some(value)) => {
+                figure.format(value, language)
+            }
+            (_, Some(Value::Number(0))) if !figure.is_time() || figure == Figure::Leaderless => {
+                tr!(language, "none" as figure).to_owned()
+            }
+            (Figure::StaleReads, Some(Value::Number(count))) => {
+                tr!(
+                    language,
+                    "{count} of {total}" as reads,
+                    total = result.report.total.successful_reads
+                )
+            }
+            (Figure::DivergedKeys, Some(Value::Number(1..=3))) => {
                 let keys = result.report.diverged_keys.iter().flatten();
                 Vec::from_iter(keys.map(|diverged| diverged.key.to_string())).join(" ")
             }
-            (_, Some(value)) => figure.format(value),
+            (_, Some(value)) => figure.format(value, language),
         };
-        Cell { value, range: self.range(row, figure), is_anomaly: figure.is_anomaly(result) }
+        Cell {
+            value: text,
+            range: self.range(row, region, figure),
+            is_anomaly: figure.is_anomaly(value),
+        }
     }
 
-    fn range(&self, row: usize, figure: Figure) -> Option<String> {
-        let spread =
-            self.spreads.get(row).filter(|it| figure != Figure::Outage || it.has_timeouts)?;
-        let range = spread.range(figure)?;
-        let [min, max] = [range.min, range.max].map(|value| figure.format(value));
+    fn range(&self, row: usize, region: Option<usize>, figure: Figure) -> Option<String> {
+        let range = self.spreads.get(row)?.range(figure, region)?;
+        let format = |value| figure.format(value, self.language);
+        let [min, max] = [range.min, range.max].map(format);
         if min == max {
-            let own = figure.value(&self.results[row]).map(|value| figure.format(value));
-            return Some(min).filter(|min| Some(min) != own.as_ref());
+            let own = figure.value(&self.results[row], region).map(format);
+            return (own.as_ref() != Some(&min)).then_some(min);
         }
         let unit = max.find(' ').map_or("", |start| &max[start..]);
         Some(format!("{}–{max}", min.strip_suffix(unit).unwrap_or(&min)))
     }
 
-    /// What the rows share. The client timeout often decides the waits, so it is always stated.
+    /// The number of writes and of reads, on which a row's or a region's percentiles rest.
+    #[must_use]
+    pub fn request_counts(&self, row: usize, region: Option<usize>) -> String {
+        let result = &self.results[row];
+        let clients = region.map_or(&result.report.total, |index| &result.regions[index]);
+        format!("{} / {}", clients.writes.requests, clients.reads.requests)
+    }
+
+    /// The row's leader at the first request, with its site.
+    #[must_use]
+    pub fn leader(&self, row: usize) -> Option<String> {
+        let leader = self.results[row].leader()?;
+        Some(match self.comparison.rows[row].sites().site_of(leader) {
+            Some(site) => format!("{leader} ({site})"),
+            None => leader.to_string(),
+        })
+    }
+
+    /// What the row's protocol promises with its settings, unless a bug or a fault has voided it.
+    #[must_use]
+    pub fn promise(&self, row: usize) -> Option<Consistency> {
+        let Setup { protocol, parameters, bugs, .. } = &self.comparison.rows[row].scenario.setup;
+        let is_void = !bugs.is_empty() || self.results[row].lost_safety.is_some();
+        if is_void { None } else { protocol.consistency(parameters) }
+    }
+
+    /// The row's promise, which one clean run cannot show, and then its leader, its settings, the
+    /// timeout that decides its recovery, and its transport.
+    #[must_use]
+    pub fn details(&self, index: usize) -> String {
+        let language = self.language;
+        let row = &self.comparison.rows[index];
+        let result = &self.results[index];
+        let Setup { protocol, parameters, nodes, network, .. } = &row.scenario.setup;
+        let mut parts = vec![match (self.promise(index), result.lost_safety) {
+            (Some(promise), _) => promise.label().as_str(language).to_owned(),
+            (None, Some(caveat)) => tr!(
+                language,
+                "no promise, because {reason}",
+                reason = caveat.text().render(language)
+            ),
+            (None, None) => tr!(language, "a bug voids its promise").to_owned(),
+        }];
+        parts.extend(result.leader().map(|node| tr!(language, "leader {node}" as row)));
+        parts.extend(row.settings.iter().cloned());
+        parts.extend(
+            protocol.main_timeout(parameters, (*nodes).into()).map(|text| text.render(language)),
+        );
+        match row.fit {
+            TimeoutFit::Factor(1) => {}
+            TimeoutFit::Factor(factor) => {
+                parts.push(tr!(language, "{factor} × the default timeouts"));
+            }
+            TimeoutFit::TooShort => {
+                parts.push(tr!(language, "the timeouts do not suit this network").to_owned());
+            }
+        }
+        if self.shared(|row| self.results[row].client_timeout).is_none() {
+            parts.push(tr!(
+                language,
+                "client timeout {time}",
+                time = format_duration(result.client_timeout)
+            ));
+        }
+        parts.push(transport_name(network.transport));
+        parts.join(" · ")
+    }
+
+    /// The value that every row has, if there is one.
+    fn shared<T: PartialEq>(&self, of_row: impl Fn(usize) -> T) -> Option<T> {
+        let first = of_row(0);
+        (1..self.results.len()).all(|row| of_row(row) == first).then_some(first)
+    }
+
+    /// What all rows share. The rest is in their names and details.
     #[must_use]
     pub fn conditions(&self) -> String {
-        let (scenario, language) = (self.comparison.scenario(), self.language);
-        let mut parts =
-            vec![tr!(language, "{count} node" | "{count} nodes", count = scenario.setup.nodes)];
-        parts.extend(scenario.actions.iter().find_map(|scheduled| match scheduled.action {
-            Action::Probe(probe) => {
-                let interval = format_duration(probe?.interval);
-                Some(tr!(language, "a request every {interval}"))
-            }
-            _ => None,
-        }));
-        let mut timeouts =
-            Vec::from_iter(self.results.iter().map(|it| format_duration(it.client_timeout)));
-        if timeouts.iter().all(|timeout| *timeout == timeouts[0]) {
-            timeouts.truncate(1);
+        let language = self.language;
+        let setup = |row: usize| &self.comparison.rows[row].scenario.setup;
+        let mut parts = Vec::new();
+        if let Some(count) = self.shared(|row| setup(row).nodes) {
+            parts.push(tr!(language, "{count} node" | "{count} nodes"));
         }
-        parts.push(tr!(language, "client timeout {time}", time = timeouts.join(" / ")));
-        parts.push(format!("{} {}", tr!(language, "seed"), scenario.setup.seed));
+        parts.push(self.requests());
+        if let Some(timeout) = self.shared(|row| self.results[row].client_timeout) {
+            parts.push(tr!(language, "client timeout {time}", time = format_duration(timeout)));
+        }
+        if let Some(seed) = self.shared(|row| setup(row).seed) {
+            parts.push(format!("{} {seed}", tr!(language, "seed")));
+        }
         if let Some(spread) = self.spreads.first().filter(|spread| spread.seeds > 1) {
             parts.push(tr!(language, "ranges over {count} seeds", count = spread.seeds));
         }
         parts.join(" · ")
     }
 
+    /// The rate and the mix of the last probe.
+    fn requests(&self) -> String {
+        let language = self.language;
+        let (probe, _) = self.comparison.rows[0].last_probe();
+        let percent = match probe.reads.per_mille() {
+            per_mille if per_mille % 10 == 0 => (per_mille / 10).to_string(),
+            per_mille => format!("{}.{}", per_mille / 10, per_mille % 10),
+        };
+        match probe.pace {
+            Pace::Rate(count) => tr!(
+                language,
+                "{count} request a second, {percent}% reads"
+                    | "{count} requests a second, {percent}% reads"
+            ),
+            Pace::Interval(interval) => tr!(
+                language,
+                "a request about every {interval} from each client, {percent}% reads",
+                interval = format_duration(interval)
+            ),
+        }
+    }
+
     /// The nodes that each fault hit in a row.
     #[must_use]
     pub fn faults(&self, row: usize) -> String {
         let faults = self.results[row].faults.iter();
-        let faults =
-            faults.map(|it| format!("{} {}", format_duration(it.time), it.describe(self.language)));
+        let faults = faults.map(|fault| {
+            format!("{} {}", format_duration(fault.time), fault.describe(self.language))
+        });
         Vec::from_iter(faults).join(tr!(self.language, "; "))
     }
 
-    /// What makes a row's figures doubtful.
-    #[must_use]
-    pub fn warnings(&self, row: usize) -> Vec<String> {
-        let (result, language) = (&self.results[row], self.language);
-        let mut warnings = Vec::new();
-        if !result.is_finished {
-            let time = format_duration(result.time);
-            warnings
-                .push(tr!(language, "the run stopped at {time}, so its figures are incomplete"));
-        } else if !result.is_conclusive {
-            warnings.push(tr!(language, "a check reached no verdict").to_owned());
-        }
-        for property in &result.violations {
-            warnings.push(tr!(language, "{property} was violated", property = *property));
-        }
-        let mismatched = result.faults.iter().filter(|fault| fault.mismatch.is_some());
-        warnings.extend(mismatched.map(|fault| fault.describe(language)));
-        let Some(spread) = self.spreads.get(row) else { return warnings };
-        if let Some((seed, property)) = spread.violation.filter(|_| result.violations.is_empty()) {
-            warnings.push(tr!(language, "{property} was violated with seed {seed}"));
-        }
-        if spread.omitted > 0 && spread.seeds > 1 {
-            warnings.push(tr!(
-                language,
-                "the ranges omit {count} of {total} seeds, in which a role matched no node or the \
-                 run stopped early",
-                count = spread.omitted,
-                total = spread.seeds
+    /// Each way in which a row failed or misled its clients, apart from stale reads.
+    pub(crate) fn failures(&self, row: usize) -> Vec<(Figure, String)> {
+        let language = self.language;
+        let result = &self.results[row];
+        let mut failures = Vec::new();
+        for figure in Figure::ALL.into_iter().filter(|figure| figure.is_anomaly_in(result)) {
+            let count = match figure.value(result, None) {
+                Some(Value::Number(count)) => count,
+                Some(Value::Never) | None => 0,
+            };
+            failures.push((
+                figure,
+                match figure {
+                    Figure::WriteStall | Figure::ReadStall if result.is_still_serving(figure) => {
+                        continue;
+                    }
+                    Figure::WriteStall => tr!(language, "writes never resume").to_owned(),
+                    Figure::ReadStall => tr!(language, "reads never resume").to_owned(),
+                    Figure::Unanswered => tr!(language, "{count} without response"),
+                    Figure::Refused => tr!(language, "{count} refused"),
+                    Figure::LostWrites => {
+                        tr!(language, "{count} lost write" | "{count} lost writes")
+                    }
+                    Figure::DivergedKeys => {
+                        tr!(language, "{count} diverged key" | "{count} diverged keys")
+                    }
+                    Figure::Linearizable => tr!(language, "not linearizable" as row).to_owned(),
+                    _ => continue,
+                },
             ));
         }
-        warnings
-    }
-}
-
-impl RowResult {
-    /// True if the history is not linearizable, and no other anomaly explains that.
-    pub(crate) fn is_only_nonlinearizable(&self) -> bool {
-        matches!(self.anomalies[..], [quorate_simulator::ClientAnomaly::NotLinearizable(_)])
+        failures
     }
 }

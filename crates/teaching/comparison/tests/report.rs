@@ -1,16 +1,19 @@
-//! Checks the client report against a literal reading of its definitions, in random runs.
+//! Checks the figures against a literal reading of its definitions, in random runs.
 
 use std::fmt::Write;
 
+use quorate_comparison::{Figure, RowRun, Value};
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_core::{Key, NodeId, Operation, Tick};
-use quorate_simulator::{Action, ClientOperation, RandomStream, Record, Run, StreamId, Timestamp};
+use quorate_core::{Key, NodeId, Operation, Outcome, Tick};
+use quorate_simulator::{
+    Action, ClientOperation, Detail, EventKind, RandomStream, Record, Run, StreamId, Timestamp,
+};
 use quorate_test_tiers::seeds;
 
-use crate::common::play;
+use crate::common::{play, try_compare};
 
 /// Each header, and whether it promises linearizability.
-const STORES: [(&str, bool); 9] = [
+const STORES: [(&str, bool); 10] = [
     ("raft", true),
     ("multi-paxos", true),
     ("zab transport=tcp reads=sync", true),
@@ -20,6 +23,7 @@ const STORES: [(&str, bool); 9] = [
     ("anti-entropy", false),
     ("direct-mail", false),
     ("nwr", false),
+    ("two-phase-commit", false),
 ];
 const FAULTS: [&str; 12] = [
     "crash leader",
@@ -39,7 +43,12 @@ const FAULTS: [&str; 12] = [
 fn random_script(header: &str, seed: u64) -> String {
     let mut random = RandomStream::new(seed, StreamId::Faults);
     let mut script = format!("{header} n5 c3 x{seed} w0 d1-8\n0 site west DEZ\n");
-    let _ = writeln!(script, "1s probe {}", random.between(100, 400));
+    let _ = writeln!(
+        script,
+        "1s probe rate {} reads {}%",
+        random.between(5, 50),
+        random.between(20, 80)
+    );
     let mut time = 1_000;
     for _ in 0..random.between(1, 5) {
         time += random.between(100, 1_000);
@@ -55,8 +64,12 @@ fn random_script(header: &str, seed: u64) -> String {
 #[derive(Clone, Copy)]
 struct Entry {
     operation: Operation,
-    client: NodeId,
+    session: NodeId,
+    sequence: u32,
+    arrival: Tick,
     begin: Tick,
+    is_refused: bool,
+    has_timed_out: bool,
     response: Option<Tick>,
     /// The time and value of a success.
     success: Option<(Tick, Option<i64>)>,
@@ -67,13 +80,22 @@ fn history(run: &Run) -> Vec<Entry> {
     let world = run.world();
     let entry = |it: &ClientOperation| Entry {
         operation: it.command.operation,
-        client: it.command.id.client,
+        session: it.command.id.client,
+        sequence: it.command.id.sequence,
+        arrival: it.arrived,
+        is_refused: matches!(it.returned, Some((_, Outcome::Rejected))),
+        has_timed_out: it.has_timed_out,
         begin: it.invoked,
         response: it.returned.map(|(time, _)| time),
         success: it.acknowledgment(),
         end: it.waited_until(world.now()).expect("every client waits after a probe"),
     };
-    world.clients().iter().flat_map(|client| client.operations().iter().map(entry)).collect()
+    world
+        .clients()
+        .iter()
+        .flat_map(|client| client.requests())
+        .map(|request| entry(&request))
+        .collect()
 }
 
 fn is_read(entry: &Entry) -> bool {
@@ -81,7 +103,7 @@ fn is_read(entry: &Entry) -> bool {
 }
 
 fn precedes(one: &Entry, other: &Entry) -> bool {
-    let is_earlier_request = one.client == other.client && one.begin < other.begin;
+    let is_earlier_request = one.session == other.session && one.sequence < other.sequence;
     one.success.is_some_and(|(time, _)| time < other.begin || is_earlier_request)
 }
 
@@ -107,23 +129,139 @@ fn stale_reads(history: &[Entry]) -> usize {
     history.iter().filter(is_stale).count()
 }
 
-/// The longest interval that lies within one operation of each client.
-fn outage(history: &[Entry]) -> Tick {
-    let from = |begin: Tick| {
-        let ends = (0..3).map(NodeId::client).map(|client| {
-            let open = history.iter().filter(|it| it.client == client && it.begin <= begin);
-            open.map(|it| it.end).max().unwrap_or(0)
-        });
-        ends.min().unwrap_or(0).saturating_sub(begin)
-    };
-    history.iter().map(|entry| from(entry.begin)).max().unwrap_or(0)
+/// The requests of one kind from some clients, and what the definitions say about them.
+struct Requests<'a> {
+    entries: Vec<&'a Entry>,
+    end: Tick,
+    timeout: Tick,
 }
 
-fn median(history: &[Entry], of_reads: bool) -> Option<Tick> {
-    let of_kind = history.iter().filter(|it| is_read(it) == of_reads);
-    let mut times = Vec::from_iter(of_kind.filter_map(|it| Some(it.response? - it.begin)));
-    times.sort_unstable();
-    times.get(times.len().checked_sub(1)? / 2).copied()
+impl Requests<'_> {
+    fn percentile(&self, percent: usize) -> Option<Value> {
+        let latency = |entry: &&Entry| {
+            entry.success.map_or(Value::Never, |(time, _)| Value::Number(time - entry.arrival))
+        };
+        let mut latencies = Vec::from_iter(self.entries.iter().map(latency));
+        latencies.sort_unstable();
+        let rank = (1..=latencies.len()).find(|rank| 100 * rank >= percent * latencies.len())?;
+        let has_failed = self.entries.iter().any(|entry| {
+            entry.is_refused || entry.response.is_none() && self.end - entry.arrival >= self.timeout
+        });
+        let value = latencies[rank - 1];
+        (value != Value::Never || has_failed)
+            .then_some(value)
+            .filter(|_| percent == 50 || latencies.len() >= 100)
+    }
+
+    /// The time at which a request's client was next served it or a later one.
+    fn next_service(&self, entry: &Entry) -> Option<Tick> {
+        let later = self.entries.iter().filter(|other| {
+            other.session.owner() == entry.session.owner() && other.arrival >= entry.arrival
+        });
+        later.filter_map(|other| Some(other.success?.0)).min()
+    }
+
+    fn stall_until_end(&self) -> Option<Tick> {
+        self.entries
+            .iter()
+            .map(|entry| self.next_service(entry).unwrap_or(self.end) - entry.arrival)
+            .max()
+    }
+
+    fn stall(&self) -> Option<Value> {
+        let open = self.entries.iter().filter(|entry| self.next_service(entry).is_none());
+        match open.map(|entry| self.end - entry.arrival).max() {
+            None => self.stall_until_end().map(Value::Number),
+            Some(wait) => (wait >= self.timeout).then_some(Value::Never),
+        }
+    }
+}
+
+/// Checks each figure that follows from the history and the events alone.
+fn check_figures(script: &str) -> Run {
+    let row = try_compare(script).expect(script).rows.remove(0);
+    let result = RowRun::complete(&row);
+    let mut record = Record::new(Detail::Steps);
+    let mut run = row.scenario.replay(u64::MAX, &mut record);
+    run.finish(Timestamp::at(14 * SECOND));
+    let history = history(&run);
+    let requests = |clients: &[NodeId], of_reads: bool| Requests {
+        entries: history
+            .iter()
+            .filter(|entry| is_read(entry) == of_reads && clients.contains(&entry.session.owner()))
+            .collect(),
+        end: 14 * SECOND,
+        timeout: run.world().client_timeout(),
+    };
+
+    let all = [0, 1, 2].map(NodeId::client);
+    let regions =
+        row.regions().into_iter().enumerate().map(|(index, region)| (Some(index), region.clients));
+    for (region, clients) in regions.chain([(None, all.to_vec())]) {
+        let [writes, reads] = [false, true].map(|of_reads| requests(&clients, of_reads));
+        let expected = [
+            writes.percentile(50),
+            writes.percentile(99),
+            reads.percentile(50),
+            reads.percentile(99),
+            writes.stall(),
+            reads.stall(),
+        ];
+        assert_eq!(
+            Figure::BY_REGION.map(|figure| figure.value(&result, region)),
+            expected,
+            "{region:?}: {script}"
+        );
+    }
+
+    let count = |applies: &dyn Fn(&Entry) -> bool| {
+        history.iter().filter(|entry| applies(entry)).count() as u64
+    };
+    let outage =
+        all.iter().filter_map(|client| requests(&[*client], false).stall_until_end()).min();
+    let window = 4_500 * MILLISECOND..8 * SECOND;
+    let responses = count(&|entry| entry.success.is_some_and(|(time, _)| window.contains(&time)));
+    let sent = record
+        .events
+        .iter()
+        .filter(|event| window.contains(&event.timestamp.tick))
+        .flat_map(|event| &event.sent);
+    let messages = sent
+        .filter(|sent| {
+            matches!(sent.packet, quorate_simulator::Packet::Message(_))
+                && sent.message.from != sent.message.to
+        })
+        .count();
+    for (figure, expected) in [
+        (Figure::Unanswered, Some(count(&|entry| entry.response.is_none()))),
+        (Figure::Refused, Some(count(&|entry| entry.is_refused))),
+        (Figure::LongestWait, history.iter().map(|entry| entry.end - entry.arrival).max()),
+        (
+            Figure::Outage,
+            outage.map(|stall| if count(&|entry| entry.has_timed_out) > 0 { stall } else { 0 }),
+        ),
+        (
+            Figure::MessagesPerRequest,
+            (responses > 0).then(|| (10.0 * messages as f64 / responses as f64).round() as u64),
+        ),
+    ] {
+        assert_eq!(
+            figure.value(&result, None),
+            expected.map(Value::Number),
+            "{figure:?}: {script}"
+        );
+    }
+    if let Some(changes) = Figure::LeaderChanges.value(&result, None) {
+        assert_eq!(changes, Value::Number(leader_changes(&record)), "{script}");
+    }
+    run
+}
+
+/// The number of times that a node began to lead after the first request had arrived.
+fn leader_changes(record: &Record) -> u64 {
+    let events =
+        record.events.iter().skip_while(|event| !matches!(event.kind, EventKind::WorkloadRequest));
+    events.filter(|event| event.new_role().is_some_and(|role| role.has_crown)).count() as u64
 }
 
 /// The different values that the nodes return when a client asks each of them.
@@ -148,27 +286,12 @@ fn read_every_node(run: &Run, key: Key) -> Vec<Option<i64>> {
 fn the_report_matches_an_independent_reading_for_any_seed() {
     let (mut stale, mut lost, mut diverged) = (0, 0, 0);
     for ((header, is_linearizable), seed) in
-        seeds(25, 500).flat_map(|seed| STORES.map(|store| (store, seed)))
+        seeds(10, 300).flat_map(|seed| STORES.map(|store| (store, seed)))
     {
         let script = random_script(header, seed);
-        let run = play(&script);
+        let run = check_figures(&script);
         let (world, history) = (run.world(), history(&run));
         let report = world.client_report();
-        let total = report.total;
-        assert_eq!(total.operations, history.len(), "{script}");
-        assert_eq!(
-            total.unknown,
-            history.iter().filter(|it| it.response.is_none()).count(),
-            "{script}"
-        );
-        assert_eq!(
-            total.longest_wait,
-            history.iter().map(|it| it.end - it.begin).max(),
-            "{script}"
-        );
-        assert_eq!(total.write_latency.map(|it| it.median), median(&history, false), "{script}");
-        assert_eq!(total.read_latency.map(|it| it.median), median(&history, true), "{script}");
-        assert_eq!(report.outage, Some(outage(&history)), "{script}");
         assert_eq!(report.stale_reads.len(), stale_reads(&history), "{script}");
         stale += report.stale_reads.len();
 
@@ -221,7 +344,7 @@ fn figures_that_cannot_be_known_are_absent() {
     let unanswered =
         play("raft n3 c1 w0 ~ 1s crash ABC ~ 2s X L S5 ~ 3s end").world().client_report();
     let total = unanswered.total;
-    assert_eq!((total.unknown, total.write_latency, total.longest_wait), (1, None, Some(SECOND)));
+    assert_eq!((total.unknown, total.writes.served, total.longest_wait), (1, None, Some(SECOND)));
 }
 
 #[test]

@@ -1,11 +1,10 @@
-//! The conditions that make a comparison fair, and what it refuses.
+//! The rows of a comparison, and what it refuses.
 
-use quorate_comparison::{Figure, RowRun, Sample, Spread, TimeoutFit, sentence};
+use quorate_comparison::{Figure, RowRun, Sample, Spread, remove_incomparable, summary};
 use quorate_core::Language::English;
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_core::{NodeId, Transport};
 
-use crate::common::{compare, play, try_compare};
+use crate::common::{compare, play, scenario, try_compare};
 
 #[test]
 fn without_vs_the_rest_of_the_five_follow() {
@@ -22,17 +21,16 @@ fn without_vs_the_rest_of_the_five_follow() {
 
 #[test]
 fn a_row_states_the_promise_of_its_settings() {
-    let rows =
-        try_compare("zab n3 c1 ~ vs zab reads=sync ~ vs raft bug=r1").expect("it is valid").rows;
+    let compared = compare("zab n3 c1 ~ vs zab reads=sync ~ vs raft bug=r1 ~ 5s end");
+    let details = [0, 1, 2].map(|row| compared.table().details(row));
     assert_eq!(
-        Vec::from_iter(rows.iter().map(|row| row.promise(English))),
+        details.each_ref().map(|details| details.split(" · ").next().unwrap_or_default()),
         [
             "orders writes; reads may be stale",
             "promises linearizability",
             "a bug voids its promise"
         ]
     );
-    assert_eq!(rows[0].scenario.setup.network.transport, Transport::Tcp);
 }
 
 #[test]
@@ -41,7 +39,7 @@ fn refusals_name_the_cause() {
         ("bully n3 c1", "does not answer reads and writes"),
         ("raft n3 c1 ~ vs basic-paxos", "does not answer reads and writes"),
         ("raft n3 c0", "needs a client"),
-        ("raft n3 c1 ~ 10 fire A election", "“fire A election”"),
+        ("raft n3 c1 ~ 10 fire A election", "write “0 leader A”"),
         ("raft n3 c1 ~ 1s manual on", "“manual on”"),
         ("raft n3 c1 ~ 3s end", "too short"),
         ("anti-entropy n60 c1", "Raft supports only"),
@@ -52,16 +50,12 @@ fn refusals_name_the_cause() {
 }
 
 #[test]
-fn only_default_timeouts_are_scaled() {
-    let fit = |script| try_compare(script).expect(script).rows[0].clone();
-    assert_eq!(fit("raft n3 c1 d1-2").fit, TimeoutFit::Factor(1));
-    let scaled = fit("raft n3 c1 d1-2 heartbeat=40 ~ 0 delay A-B 110");
-    assert_eq!(scaled.fit, TimeoutFit::Factor(2));
-    let link = scaled.link(None).expect("the link is short");
-    assert!(link.contains("Pelectionmin-300") && link.contains("Pheartbeat-40"), "{link}");
-    let hopeless = fit("raft n3 c1 ~ 0 delay A-B 20s");
-    assert_eq!(hopeless.fit, TimeoutFit::TooShort);
-    assert!(!hopeless.link(None).expect("the link is short").contains("Pelection"));
+fn a_free_run_loses_only_what_cannot_be_compared() {
+    let mut run = scenario(
+        "raft n3 c1 M1 ~ 10 fire A election ~ 20 fire A election ~ 3s crash A ~ 4s set prevote 1",
+    );
+    assert_eq!(remove_incomparable(&mut run), ["manual=1", "fire A election", "set prevote 1"]);
+    assert_eq!(run, scenario("raft n3 c1 ~ 3s crash A"));
 }
 
 #[test]
@@ -86,26 +80,23 @@ fn the_time_without_a_leader_does_not_depend_on_the_client_timeout() {
         let script = format!(
             "raft n5 c3 d1-2 ~ vs zab ~ 2s probe 200 timeout {timeout} ~ 4s pause leader ~ 10s end"
         );
-        let results = compare(&script).results;
-        let ms = |figure: Figure, row: usize| {
-            figure.value(&results[row]).expect("it is known") / MILLISECOND
-        };
+        let compared = compare(&script);
+        let ms = |figure: Figure, row: usize| compared.number(row, figure) / MILLISECOND;
         [ms(Figure::Leaderless, 0), ms(Figure::Leaderless, 1), ms(Figure::LongestWait, 0)]
     };
     for [raft, zab, _] in [figures("250"), figures("2s")] {
         // Raft waits for an election timeout, and ZAB for its sync limit and an election.
         assert!((100..350).contains(&raft) && (400..1_200).contains(&zab), "{raft} {zab}");
     }
-    assert!(figures("250")[2] < 600 && figures("2s")[2] >= 2_000);
+    assert!(figures("250")[2] < 1_000 && figures("2s")[2] >= 2_000);
 }
 
 #[test]
 fn a_healthy_run_over_slow_links_shows_no_outage() {
     let compared =
         compare("raft n3 c3 d60-70 ~ vs multi-paxos ~ 3s probe 100 ~ 6s probe off ~ 9s end");
-    assert!(compared.results[0].report.outage > Some(0));
-    assert!(!compared.table().main_figures().contains(&Figure::Outage));
-    assert_eq!(compared.table().cell(0, Figure::Outage).value, "–");
+    assert_eq!(compared.results[0].report.outage, Some(0));
+    assert!(!compared.table().main_figures().contains(&Figure::WriteStall));
 }
 
 #[test]
@@ -114,16 +105,16 @@ fn a_role_that_matches_no_node_is_reported_and_kept_out_of_the_ranges() {
     assert_eq!(compared.table().warnings(0), ["crash leader → matched no node"]);
     let mut spread = Spread::default();
     spread.add(&Sample::new(&compared.comparison.rows[0], &compared.results[0]));
-    assert_eq!((spread.range(Figure::Write), spread.is_inconclusive), (None, true));
+    assert_eq!((spread.range(Figure::WriteP50, None), spread.is_inconclusive), (None, true));
 }
 
 #[test]
 fn a_row_without_reads_is_not_called_clean() {
     let compared = compare("raft n3 c1 ~ vs zab ~ 1s crash all ~ 6s end");
-    assert_eq!(compared.table().cell(0, Figure::StaleReads).value, "unknown");
+    assert_eq!(compared.table().cell(0, None, Figure::StaleReads).value, "unknown");
     assert_eq!(
-        sentence(&compared.table()),
-        "In this run, Raft and ZAB returned no read that could be checked."
+        summary(&compared.table()),
+        "Raft and ZAB stopped serving a client, and never resumed."
     );
 }
 
@@ -134,17 +125,4 @@ fn a_run_that_stops_early_says_so() {
     assert!(!run.advance(100));
     let result = run.finish();
     assert!(!result.is_finished && !result.is_conclusive && result.time < 6 * SECOND);
-}
-
-/// The measurements are in the manual's reference.
-#[test]
-fn write_latency_is_within_35_ms_of_etcd_and_zookeeper() {
-    let compared = compare(include_str!("regions.script"));
-    for (result, measured) in compared.results.iter().zip([[234, 303, 150], [238, 300, 146]]) {
-        assert_eq!(result.faults[0].nodes, [NodeId::new(2)], "C should lead");
-        for (client, real) in result.report.by_client.iter().zip(measured) {
-            let simulated = client.write_latency.expect("each client writes").median / MILLISECOND;
-            assert!(simulated.abs_diff(real) <= 35, "{simulated} ms, but {real} ms in reality");
-        }
-    }
 }

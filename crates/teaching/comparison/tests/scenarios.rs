@@ -3,28 +3,137 @@
 use std::fmt::Write;
 
 use quorate_catalog::{CLIENT_SCENARIOS, ClientScenario};
-use quorate_comparison::{Figure, Picture, sentence};
+use quorate_comparison::{Figure, Picture, Value, summary};
+use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_diagram::Shape;
 
-use crate::common::compare;
+use crate::common::{Compared, compare, compare_with_seed};
 
-/// When this file changes, check that each scenario's note still holds.
 #[test]
-fn each_scenario_shows_what_its_note_says() {
+fn the_figures_of_each_scenario_are_as_recorded() {
     let mut report = String::new();
     for builtin in CLIENT_SCENARIOS {
         let compared = compare(builtin.script);
         let table = compared.table();
-        let _ = writeln!(report, "{}: {}\n{}", builtin.id, table.conditions(), sentence(&table));
+        let _ = writeln!(report, "{}: {}\n{}", builtin.id, table.conditions(), summary(&table));
         for (index, row) in compared.comparison.rows.iter().enumerate() {
             assert_eq!(table.warnings(index), [""; 0], "{}", builtin.id);
-            let cells = Figure::ALL.map(|figure| table.cell(index, figure).value);
-            let _ =
-                writeln!(report, "  {}: {}", row.name(table.language), row.details(table.language));
+            let cells = Vec::from_iter(
+                table.all_figures().into_iter().map(|figure| table.cell(index, None, figure).value),
+            );
+            let _ = writeln!(report, "  {}: {}", row.name(table.language), table.details(index));
             let _ = writeln!(report, "    {}", cells.join(" | "));
         }
     }
     expect_test::expect_file!["scenarios.txt"].assert_eq(&report);
+}
+
+/// Runs a built-in scenario with 20 seeds. Each must be fair, and have enough requests for medians.
+fn check_note(id: &str, holds: impl Fn(&Compared)) {
+    for seed in 1..=20 {
+        println!("{id}, seed {seed}");
+        let compared = compare_with_seed(ClientScenario::find(id).expect(id).script, seed);
+        for (row, result) in compared.results.iter().enumerate() {
+            assert_eq!(compared.table().warnings(row), [""; 0]);
+            assert!(
+                result.regions.iter().all(|region| region
+                    .writes
+                    .requests
+                    .min(region.reads.requests)
+                    >= 30)
+            );
+            let requests = || {
+                result
+                    .lanes
+                    .marks()
+                    .filter(|mark| !mark.operation.is_scripted)
+                    .map(|mark| mark.operation.arrived)
+            };
+            let during_fault = requests()
+                .filter(|time| result.disturbed.iter().any(|period| period.contains(time)));
+            assert!(5 * during_fault.count() <= 2 * requests().count());
+        }
+        holds(&compared);
+    }
+}
+
+// The default rows.
+const RAFT: usize = 0;
+const MULTI_PAXOS: usize = 1;
+const ZAB: usize = 2;
+const TOTEM: usize = 3;
+const ANTI_ENTROPY: usize = 4;
+
+#[test]
+fn the_note_holds_that_a_minority_waits_or_risks_old_data() {
+    check_note("west-cut-off", |compared| {
+        for row in [RAFT, MULTI_PAXOS, ZAB] {
+            assert_eq!(compared.table().leader(row).as_deref(), Some("B (east)"));
+            assert!(compared.by_region(row, Figure::WriteStall)[2] > 3_000);
+        }
+        for row in [TOTEM, ANTI_ENTROPY] {
+            assert!(compared.by_region(row, Figure::WriteStall)[2] < 3_000);
+            assert!(compared.number(row, Figure::StaleReads) > 0);
+        }
+        let diverged = compared.results[TOTEM].report.diverged_keys.iter().flatten();
+        assert_eq!(diverged.filter(|diverged| diverged.key.name() == "y").count(), 1);
+    });
+}
+
+#[test]
+fn the_note_holds_that_only_a_timeout_reveals_a_silent_server() {
+    check_note("leader-hangs", |compared| {
+        for row in [RAFT, MULTI_PAXOS, ZAB, TOTEM, ANTI_ENTROPY] {
+            assert!(compared.number(row, Figure::WriteStall) >= 250 * MILLISECOND);
+        }
+        assert!(compared.number(RAFT, Figure::WriteStall) < 2 * SECOND);
+    });
+}
+
+#[test]
+fn the_note_holds_that_a_lone_nodes_write_dies_with_it() {
+    check_note("lone-node", |compared| {
+        let lost = [0, 1, 2].map(|row| compared.value(row, Figure::LostWrites));
+        assert_eq!(lost, [0, 1, 1].map(|count| Some(Value::Number(count))));
+    });
+}
+
+#[test]
+fn the_note_holds_that_a_local_read_is_fast_but_can_be_old() {
+    check_note("lagging-follower", |compared| {
+        assert!(
+            compared.number(0, Figure::StaleReads) > 0
+                && compared.number(1, Figure::StaleReads) == 0
+        );
+        assert!(compared.by_region(0, Figure::ReadP50)[0] < 5);
+        assert!(compared.by_region(1, Figure::ReadStall)[0] >= 300);
+    });
+}
+
+#[test]
+fn the_note_holds_that_tcp_turns_loss_into_delay() {
+    check_note("lossy-network", |compared| {
+        for row in [RAFT, MULTI_PAXOS, ZAB, ANTI_ENTROPY] {
+            assert_eq!(compared.number(row, Figure::Unanswered), 0);
+            let median = compared.number(row, Figure::WriteP50);
+            assert!(compared.number(row, Figure::LongestWait) >= median + 30 * MILLISECOND);
+        }
+    });
+}
+
+#[test]
+fn the_note_holds_that_waiting_for_other_nodes_pays_for_the_distance() {
+    check_note("three-continents", |compared| {
+        let raft = compared.by_region(RAFT, Figure::WriteP50);
+        assert!(raft[0] >= 80 && raft.is_sorted(), "{raft:?}");
+        for (raft, paxos) in raft.into_iter().zip(compared.by_region(MULTI_PAXOS, Figure::WriteP50))
+        {
+            assert!(raft.abs_diff(paxos) <= 10, "{raft} and {paxos} ms");
+        }
+        for (row, figure) in [(ZAB, Figure::ReadP50), (ANTI_ENTROPY, Figure::WriteP50)] {
+            assert!(compared.by_region(row, figure).iter().all(|median| *median < 10));
+        }
+    });
 }
 
 fn count(shape: &Shape, is_counted: &dyn Fn(&Shape) -> bool) -> usize {
@@ -41,7 +150,9 @@ fn each_stale_read_is_a_mark_that_opens_its_run() {
         let shape =
             Picture { table: compared.table(), width, url: Some(&url), target: "_self" }.shape();
         let is_stale = |shape: &Shape| shape.class() == "client-stale-read";
-        assert_eq!(count(&shape, &|it| it.tag() == "a" && count(it, &is_stale) == 1), stale);
+        let marks = count(&shape, &|it| it.tag() == "a" && count(it, &is_stale) == 1);
+        // Marks in the same place are drawn once.
+        assert!((stale / 2..=stale).contains(&marks), "{marks} marks for {stale} stale reads");
         let stops = count(&shape, &|it| it.tag() == "a" && it.attribute("tabindex").is_none());
         assert!((7..=15).contains(&stops), "{stops} tab stops");
     }

@@ -30,6 +30,9 @@ impl Player {
         if let Action::Site { .. } = action {
             return Err(tr!(language, "schedule “site” at time 0").to_owned());
         }
+        if let Action::Leader(_) = action {
+            return Err(tr!(language, "schedule “leader” once, at time 0").to_owned());
+        }
         Ok(action)
     }
 

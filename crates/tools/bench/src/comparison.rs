@@ -3,13 +3,13 @@
 use quorate_catalog::{CLIENT_SCENARIOS, COMPARED_PROTOCOLS, PROTOCOLS, find};
 use quorate_comparison::{Comparison, RowRun};
 use quorate_core::Language;
-use quorate_scenario::decode;
+use quorate_scenario::decode_comparison;
 
 use crate::native::{ROUNDS, Stopwatch};
 
 /// The CPU time of each row, in milliseconds.
 fn row_times(script: &str) -> Vec<(String, f64)> {
-    let scenario = decode(script, PROTOCOLS).expect("the script should parse").scenario;
+    let scenario = decode_comparison(script, PROTOCOLS).expect("the script should parse").scenario;
     let defaults = Vec::from_iter(COMPARED_PROTOCOLS.iter().filter_map(|id| find(id)));
     let comparison = Comparison::new(&scenario, &defaults, Language::English).expect("it is valid");
     let rows = comparison.rows.iter().map(|row| {

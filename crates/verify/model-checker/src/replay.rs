@@ -217,8 +217,7 @@ impl CycleState {
         let protocol = world.setup().protocol;
         let nodes = world.processes().iter();
         let nodes = nodes.map(|it| (it.status, it.node.digest(), protocol.disk_digest(&*it.image)));
-        let pending_commands =
-            world.clients().iter().map(|it| it.pending_request().map(|(command, _)| command));
+        let pending_commands = world.clients().iter().map(quorate_simulator::Client::own_request);
         Self {
             nodes: nodes.collect(),
             pending_commands: pending_commands.collect(),

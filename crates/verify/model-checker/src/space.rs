@@ -259,7 +259,7 @@ impl StateSpace {
             initial_requests: world
                 .clients()
                 .iter()
-                .map(|it| it.pending_request().map(|it| it.0))
+                .map(quorate_simulator::Client::own_request)
                 .collect(),
         };
         let cluster = InitialCluster {
@@ -361,12 +361,12 @@ fn client_states_of(world: &World) -> Vec<ClientState> {
         })
     };
     let client_state = |client: &quorate_simulator::Client| {
-        let pending = client.pending_request().map(|(command, _)| command.id);
+        let pending = client.own_request().map(|command| command.id);
         let response = pending.and_then(response_in_flight);
         let pending = pending.filter(|_| response.is_none());
         let new_context = response.filter(|context| !context.numbers().is_empty());
         ClientState {
-            sequence: client.operations().len() as u32,
+            sequence: client.sequence(),
             pending_sequence: pending.map_or(0, |id| id.sequence),
             choice: 0,
             context: new_context.unwrap_or_else(|| client.context().clone()),

@@ -1,7 +1,7 @@
 //! The editor for a comparison's scenario.
 
 use quorate_core::{Language, phrase, tr};
-use quorate_scenario::{ScenarioError, decode};
+use quorate_scenario::{ScenarioError, decode_comparison};
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::{Callback, Html, Properties, component, html, use_node_ref, use_state};
@@ -34,7 +34,8 @@ enum Problem {
 /// Returns the route to a script's comparison.
 async fn route_for(text: &str, language: Language) -> Result<Route, Problem> {
     needs(text).load().await;
-    let scenario = decode(text, &[]).map_err(|error| Problem::Syntax(Box::new(error)))?.scenario;
+    let scenario =
+        decode_comparison(text, &[]).map_err(|error| Problem::Syntax(Box::new(error)))?.scenario;
     compare(&scenario, language).map_err(Problem::Refusal)?;
     link_needs(&scenario).load().await;
     let too_long =

@@ -8,9 +8,9 @@ mod share;
 use std::rc::Rc;
 
 use quorate_catalog::{CLIENT_SCENARIOS, COMPARED_PROTOCOLS, ClientScenario};
-use quorate_comparison::Comparison;
+use quorate_comparison::{Comparison, remove_incomparable};
 use quorate_core::{Language, tr};
-use quorate_scenario::{Decoded, Scenario, decode, readable_script, scenario_text};
+use quorate_scenario::{Decoded, Scenario, decode_comparison, readable_script, scenario_text};
 use yew::{Callback, Html, component, html, use_memo, use_state_eq};
 
 use crate::platform::browser;
@@ -62,15 +62,17 @@ impl Source {
             warnings: Vec::new(),
             comparison: Err(error),
         };
-        let Decoded { mut scenario, mut warnings } = match (self, decode(self.text(), &[])) {
-            (Self::Unknown, _) => {
-                return failure(
-                    tr!(language, "Scenario not found. Choose one from the list.").into(),
-                );
-            }
-            (_, Err(error)) => return failure(error.render(language)),
-            (_, Ok(decoded)) => decoded,
-        };
+        let Decoded { mut scenario, mut warnings } =
+            match (self, decode_comparison(self.text(), &[])) {
+                (Self::Unknown, _) => {
+                    return failure(
+                        tr!(language, "Scenario not found. Choose one from the list.").into(),
+                    );
+                }
+                (_, Err(error)) => return failure(error.render(language)),
+                (_, Ok(decoded)) => decoded,
+            };
+        let removed = remove_incomparable(&mut scenario);
         // An edited scenario must not keep a title that describes the original.
         let script = readable_script(&scenario);
         if let Self::Builtin(builtin) = self {
@@ -78,7 +80,14 @@ impl Source {
         }
         warnings.extend(scenario.warning_for_actions_after_end());
         warnings.extend(scenario.warning_for_cluster_size());
-        let warnings = warnings.iter().map(|warning| warning.render(language)).collect();
+        let mut warnings = Vec::from_iter(warnings.iter().map(|warning| warning.render(language)));
+        if !removed.is_empty() {
+            warnings.push(tr!(
+                language,
+                "The comparison leaves out what not every protocol can do: {actions}.",
+                actions = removed.join(tr!(language, "; "))
+            ));
+        }
         Opened { script, warnings, comparison: compare(&scenario, language).map(Rc::new) }
     }
 }

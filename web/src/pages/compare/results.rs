@@ -1,12 +1,12 @@
-//! Simulates a comparison, and shows its sentence, its picture and its table.
+//! Simulates a comparison, and shows its summary, its picture and its table.
 
 use std::future::poll_fn;
 use std::rc::Rc;
 use std::task::Poll;
 
 use quorate_comparison::{
-    Comparison, Figure, Row, RowResult, RowRun, SEEDS, Sample, Spread, Table, model_limits,
-    sentence,
+    Cell, Comparison, Figure, Row, RowResult, RowRun, Sample, Spread, Table, default_seeds,
+    model_limits, summary,
 };
 use quorate_core::{Language, Tick, tr};
 use quorate_scenario::address_of_link;
@@ -51,7 +51,7 @@ async fn simulate(row: &Row) -> RowResult {
 }
 
 async fn spreads(comparison: &Comparison, results: &[RowResult]) -> Vec<Spread> {
-    let (mut spreads, numbers) = comparison.start_spreads(results, SEEDS);
+    let (mut spreads, numbers) = comparison.start_spreads(results, default_seeds(results));
     for (index, row) in numbers.map(|number| comparison.numbered_run(number)) {
         spreads[index].add(&Sample::new(&row, &simulate(&row).await));
     }
@@ -99,7 +99,7 @@ pub(super) fn Results(ResultsProps { comparison, note, onclose_share }: &Results
     let table = computed.as_ref().map(|computed| computed.table(language));
     html! {
         <>
-            <p class="compare-sentence" role="status">{ table.as_ref().map(sentence) }</p>
+            <p class="compare-sentence" role="status">{ table.as_ref().map(summary) }</p>
             <div class="compare-picture" ref={host} data-pending={is_busy.then_some("ranges")}>
                 if let Some(shape) = (*shape).clone() {
                     <Picture {shape} />
@@ -125,20 +125,20 @@ pub(super) fn Results(ResultsProps { comparison, note, onclose_share }: &Results
     }
 }
 
+fn figure_cell(cell: Cell) -> Html {
+    html! {
+        <td class={classes!(cell.is_anomaly.then_some("is-anomaly"))}>
+            { cell.value }
+            if let Some(range) = cell.range {
+                <span class="faint">{ " (" }{ range }{ ")" }</span>
+            }
+        </td>
+    }
+}
+
 /// The table of every figure, which is also the picture's text alternative.
 fn all_figures(table: &Table<'_>) -> Html {
     let (language, rows) = (table.language, &table.comparison.rows);
-    let cell = |row: usize, figure: Figure| {
-        let cell = table.cell(row, figure);
-        html! {
-            <td class={classes!(cell.is_anomaly.then_some("is-anomaly"))}>
-                { cell.value }
-                if let Some(range) = cell.range {
-                    <span class="faint">{ " (" }{ range }{ ")" }</span>
-                }
-            </td>
-        }
-    };
     let texts = |heading: &str, text: &dyn Fn(usize) -> String| {
         let texts = Vec::from_iter((0..rows.len()).map(text));
         html! {
@@ -151,6 +151,14 @@ fn all_figures(table: &Table<'_>) -> Html {
                 </tr>
             }
         }
+    };
+    // Rows share their sites, and only a site's figures are listed.
+    let regions = rows[0].regions().into_iter().enumerate();
+    let sites =
+        regions.filter(|(_, region)| region.is_site).map(|(index, site)| (Some(index), site.name));
+    let scopes = Vec::from_iter([(None, String::new())].into_iter().chain(sites));
+    let heading = |heading: &str, site: &str| {
+        if site.is_empty() { heading.to_owned() } else { format!("{heading} · {site}") }
     };
     let warnings = |row| table.warnings(row).join(tr!(language, "; "));
     html! {
@@ -166,13 +174,27 @@ fn all_figures(table: &Table<'_>) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    for figure in Figure::ALL {
+                    for (region, site) in &scopes {
                         <tr>
-                            <th scope="row">{ figure.heading().as_str(language) }</th>
-                            { for (0..rows.len()).map(|row| cell(row, figure)) }
+                            <th scope="row">{ heading(tr!(language, "Writes / reads"), site) }</th>
+                            for row in 0..rows.len() {
+                                <td>{ table.request_counts(row, *region) }</td>
+                            }
                         </tr>
                     }
-                    { texts(tr!(language, "Settings"), &|row| rows[row].details(language)) }
+                    for figure in table.all_figures() {
+                        for (region, site) in &scopes {
+                            if region.is_none() || Figure::BY_REGION.contains(&figure) {
+                                <tr>
+                                    <th scope="row">
+                                        { heading(figure.heading().as_str(language), site) }
+                                    </th>
+                                    { for (0..rows.len()).map(|row| figure_cell(table.cell(row, *region, figure))) }
+                                </tr>
+                            }
+                        }
+                    }
+                    { texts(tr!(language, "Settings"), &|row| table.details(row)) }
                     { texts(tr!(language, "Faults"), &|row| table.faults(row)) }
                     { texts(tr!(language, "Warnings"), &warnings) }
                 </tbody>

@@ -1,6 +1,6 @@
 //! The Share dialog of a comparison.
 
-use quorate_comparison::{Picture, sentence};
+use quorate_comparison::{Picture, summary};
 use quorate_core::{Text, tr};
 use quorate_diagram::svg::{self, DocumentOptions};
 use yew::{Callback, Html, Properties, component, html, use_state};
@@ -13,8 +13,8 @@ use crate::widgets::{CopyField, Dialog, LocalLinkWarning};
 
 /// The width of an exported picture, at which every column fits.
 const EXPORT_WIDTH: f64 = 1_200.0;
-/// The height of an embed's sentence and notes, and what each row and each of its lanes adds.
-const EMBED_HEIGHTS: [usize; 3] = [280, 60, 16];
+/// The height of an embed's summary and notes, and what each row and each of its lanes adds.
+const EMBED_HEIGHTS: [usize; 3] = [280, 60, 18];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ShareProps {
@@ -51,7 +51,7 @@ pub(super) fn ShareComparison(ShareProps { computed, onclose }: &ShareProps) -> 
         let shape = Picture { table, width: EXPORT_WIDTH, url: None, target: "" }.shape();
         svg::document(
             shape,
-            &sentence(&table),
+            &summary(&table),
             &DocumentOptions { title: &title, style: Some(&style) },
         )
     });

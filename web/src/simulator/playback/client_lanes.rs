@@ -59,6 +59,9 @@ pub(crate) fn ClientLanesView(&ClientLanesProps { end }: &ClientLanesProps) -> H
 
 /// The latest time at which a client was waiting, or sent a request.
 fn latest_activity(world: &World) -> Tick {
+    if world.clients().iter().any(|client| client.pending_request().is_some()) {
+        return world.now();
+    }
     let latest = world.clients().iter().filter_map(|client| client.operations().last());
     let times = latest.map(|it| {
         it.waited_until(world.now()).or(it.response().map(|(time, _)| time)).unwrap_or(it.invoked)

@@ -26,6 +26,8 @@ pub struct Parameter {
     pub is_fixed: bool,
     /// True if the counterexample search draws the value from a separate random stream.
     pub is_drawn_separately: bool,
+    /// True for a timeout that must grow with the message delay. A comparison scales its default.
+    pub follows_delay: bool,
 }
 
 impl Parameter {
@@ -41,6 +43,13 @@ impl Parameter {
     #[must_use]
     pub const fn drawn_separately(mut self) -> Self {
         self.is_drawn_separately = true;
+        self
+    }
+
+    /// Marks a duration as a timeout that must grow with the message delay.
+    #[must_use]
+    pub const fn following_delay(mut self) -> Self {
+        self.follows_delay = true;
         self
     }
 
@@ -61,6 +70,7 @@ impl Parameter {
             choices: &[],
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         }
     }
 
@@ -81,6 +91,7 @@ impl Parameter {
             choices: &[],
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         }
     }
 
@@ -102,6 +113,7 @@ impl Parameter {
             choices,
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         }
     }
 
@@ -118,6 +130,7 @@ impl Parameter {
             choices: &[],
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         }
     }
 }

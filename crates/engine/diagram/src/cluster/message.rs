@@ -61,7 +61,7 @@ pub struct MessageVisual {
     /// True if the receiver is paused. In that case, the message waits at the end of its path.
     pub(crate) is_receiver_paused: bool,
     /// The message's position as a fraction of the path length. `None` unless the message is
-    /// awaiting manual delivery or held by a partition.
+    /// awaiting manual delivery or held by a stalled connection.
     pub(crate) queue_fraction: Option<f64>,
     /// A hash of the payload.
     pub(crate) payload_hash: u64,

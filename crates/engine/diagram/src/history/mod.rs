@@ -159,13 +159,19 @@ impl HistoryDiagram {
         let intervals: Vec<_> = intervals.collect();
         let (axis, extents, end) = TimeAxis::ordered(&intervals, TOP_MARGIN, ROW_HEIGHT);
         let now = options.now.and_then(|now| Some(axis.stops.iter().find(|it| it.0 > now)?.1));
-        let (clients, bottom) = (world.clients().len(), end + ROW_HEIGHT);
+        let bottom = end + ROW_HEIGHT;
+        // A client's sessions overlap in time, so each that is shown needs a column of its own.
+        let mut columns = Vec::from_iter((0..world.clients().len() as u16).map(NodeId::client));
+        columns.extend(shown.iter().map(|operation| operation.command.id.client));
+        columns.compact_sort_by_key(|session| (session.owner(), session.session_number()));
+        columns.dedup();
         let bounds = Area { left: LEFT_MARGIN, top: TOP_MARGIN, right: options.width, bottom };
-        let chart = LaneChart::vertical(axis, bounds, clients);
+        let chart = LaneChart::vertical(axis, bounds, columns.len());
         let width = (chart.pitch - 2.0 * GAP).max(1.0);
         let bars = shown.iter().zip(extents).map(|(operation, rows)| {
             let extent = rows.start + GAP..rows.end + ROW_HEIGHT - GAP;
-            let area = chart.span(operation.command.id.client.index(), extent, width);
+            let column = columns.iter().position(|session| *session == operation.command.id.client);
+            let area = chart.span(column.unwrap_or(0), extent, width);
             HistoryBar::new(operation, area, options)
         });
         let mut bars: Vec<_> = bars.collect();
@@ -173,7 +179,7 @@ impl HistoryDiagram {
         Self {
             language: options.language,
             size: Size::new(options.width, bottom),
-            columns: (0..clients).map(|at| NodeId::client(at as u16)).collect(),
+            columns,
             bars,
             linearization_path,
             omitted_counts,
@@ -185,15 +191,9 @@ impl HistoryDiagram {
     /// Counts the invocations and responses. The history changes only when either count changes.
     #[must_use]
     pub fn event_counts(world: &World) -> (usize, usize) {
-        let operations = world.clients().iter().map(quorate_simulator::Client::operations);
-        operations.fold((0, 0), |(invocation, responses), operations| {
-            let pending_count = operations
-                .iter()
-                .rev()
-                .take_while(|operation| operation.returned.is_none())
-                .count();
-            (invocation + operations.len(), responses + operations.len() - pending_count)
-        })
+        let clients = world.clients().iter();
+        let invocations = clients.clone().map(|client| client.operations().len()).sum();
+        (invocations, clients.map(quorate_simulator::Client::response_count).sum())
     }
 }
 

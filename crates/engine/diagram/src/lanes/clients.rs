@@ -1,8 +1,8 @@
-//! One lane for each client, with a mark for each of its operations.
+//! Lanes of clients, with a mark for each of their requests.
 
 use quorate_core::text::{format_duration, format_rounded_duration};
-use quorate_core::{Language, Phrase, Tick, phrase, tr};
-use quorate_simulator::{ClientOperation, World};
+use quorate_core::{CompactSort, Language, NodeId, Phrase, RequestId, SortedMap, Tick, phrase, tr};
+use quorate_simulator::{Client, ClientOperation, World, service_times};
 
 use super::LaneChart;
 use crate::{Area, Font, Point, Shape};
@@ -21,6 +21,8 @@ pub enum ClientMarkKind {
     TimedOut,
     /// It has no response.
     Unanswered,
+    /// The protocol rejected the request.
+    Refused,
     /// It read a stale value.
     StaleRead,
     /// Its write was acknowledged, and is lost.
@@ -29,8 +31,14 @@ pub enum ClientMarkKind {
 
 impl ClientMarkKind {
     /// Every kind, in the order of a legend.
-    pub const ALL: [Self; 5] =
-        [Self::Answered, Self::TimedOut, Self::Unanswered, Self::StaleRead, Self::LostWrite];
+    pub const ALL: [Self; 6] = [
+        Self::Answered,
+        Self::TimedOut,
+        Self::Unanswered,
+        Self::Refused,
+        Self::StaleRead,
+        Self::LostWrite,
+    ];
 
     /// The entry in a legend.
     #[must_use]
@@ -39,6 +47,7 @@ impl ClientMarkKind {
             Self::Answered => phrase!("answered" as request),
             Self::TimedOut => phrase!("waited past the timeout"),
             Self::Unanswered => phrase!("no response" as request),
+            Self::Refused => phrase!("refused" as request),
             Self::StaleRead => phrase!("stale read" as request),
             Self::LostWrite => phrase!("lost write" as request),
         }
@@ -50,12 +59,12 @@ impl ClientMarkKind {
         let (left, right) = match self {
             Self::Answered => (6.0, 10.0),
             Self::TimedOut | Self::Unanswered => (0.0, 16.0),
-            Self::StaleRead | Self::LostWrite => (0.0, 8.0),
+            Self::Refused | Self::StaleRead | Self::LostWrite => (0.0, 8.0),
         };
         self.shape(Area { left, top: -6.0, right, bottom: 6.0 })
     }
 
-    /// Draws a bar over `area`, or an anomaly's symbol at its end.
+    /// Draws a bar over `area`, or a symbol at its end.
     fn shape(self, area: Area) -> Shape {
         let symbol = |class, path: &str| {
             let scale = crate::Coordinate(area.height() / 12.0);
@@ -66,13 +75,14 @@ impl ClientMarkKind {
             Self::Answered => Shape::rect("client-answered", area, CORNER_RADIUS),
             Self::TimedOut => Shape::rect("client-timed-out", area, CORNER_RADIUS),
             Self::Unanswered => Shape::rect("client-unanswered", area, CORNER_RADIUS),
+            Self::Refused => symbol("client-refused", "M-4 -4H4V4H-4ZM-4 4 4 -4"),
             Self::StaleRead => symbol("client-stale-read", "M0 -6 6 0 0 6 -6 0Z"),
             Self::LostWrite => symbol("client-lost-write", "M-5 -5 5 5M5 -5 -5 5"),
         }
     }
 
-    const fn is_anomaly(self) -> bool {
-        matches!(self, Self::StaleRead | Self::LostWrite)
+    const fn has_symbol(self) -> bool {
+        matches!(self, Self::Refused | Self::StaleRead | Self::LostWrite)
     }
 }
 
@@ -85,19 +95,21 @@ pub struct ClientMark {
     pub until: Tick,
     /// What the client experienced.
     pub kind: ClientMarkKind,
+    /// The time at which the client was served this request or a later one of its kind.
+    served_at: Option<Tick>,
 }
 
 impl ClientMark {
     /// The time for which the client waited.
     #[must_use]
     pub const fn wait(&self) -> Tick {
-        self.until - self.operation.invoked
+        self.until - self.operation.arrived
     }
 
     /// Describes the operation in one line.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
-        let ClientOperation { command, invoked, .. } = self.operation;
+        let ClientOperation { command, arrived, .. } = self.operation;
         let mut request = command.operation.to_string();
         if let (false, Some((_, value))) =
             (self.operation.is_write(), self.operation.acknowledgment())
@@ -107,52 +119,56 @@ impl ClientMark {
         tr!(
             language,
             "{client} sent {request} at {time} and waited {wait}: {result}",
-            client = command.id.client,
-            time = format_duration(invoked),
+            client = command.id.client.owner(),
+            time = format_duration(arrived),
             wait = format_rounded_duration(self.wait()),
             result = self.kind.label().as_str(language)
         )
     }
 }
 
-/// The operations of each client, in order.
+/// The requests of each lane, in the order of their arrivals.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClientLanes(pub Vec<Vec<ClientMark>>);
 
+/// Requests that timed out or have no response, and whose waits overlap.
+struct LongWait<'a> {
+    start: Tick,
+    end: Tick,
+    /// The request with the longest stall. One that was never served comes before any other.
+    worst: &'a ClientMark,
+}
+
 impl ClientLanes {
-    /// Reads the operations so far.
+    /// Reads the requests so far, with one lane for each client.
     #[must_use]
     pub fn new(world: &World) -> Self {
-        let mark = |operation: &ClientOperation| {
-            let response = operation.response().map(|(time, _)| time);
-            // A client that expects no response has not waited for one.
-            let until = operation.waited_until(world.now()).or(response)?;
-            let kind = match response {
-                None => ClientMarkKind::Unanswered,
-                Some(_) if operation.has_timed_out => ClientMarkKind::TimedOut,
-                Some(_) => ClientMarkKind::Answered,
-            };
-            Some(ClientMark { operation: *operation, until, kind })
-        };
-        let clients = world.clients().iter();
-        let mut lanes =
-            Self(clients.map(|it| it.operations().iter().filter_map(mark).collect()).collect());
-        world
-            .visit_stale_reads(&mut |stale| lanes.set_kind(&stale.read, ClientMarkKind::StaleRead));
+        let mut anomalies = SortedMap::new();
+        world.visit_stale_reads(&mut |stale| {
+            anomalies.insert(stale.read.command.id, ClientMarkKind::StaleRead);
+        });
         for lost in world.lost_writes().unwrap_or_default() {
-            lanes.set_kind(&lost.write, ClientMarkKind::LostWrite);
+            anomalies.insert(lost.write.command.id, ClientMarkKind::LostWrite);
         }
-        lanes
+        Self(
+            world
+                .clients()
+                .iter()
+                .map(|client| marks_of(client, &anomalies, world.now()))
+                .collect(),
+        )
     }
 
-    fn set_kind(&mut self, operation: &ClientOperation, kind: ClientMarkKind) {
-        let id = operation.command.id;
-        let Some(lane) = self.0.get_mut(id.client.index()) else { return };
-        if let Ok(index) =
-            lane.binary_search_by_key(&id.sequence, |it| it.operation.command.id.sequence)
-        {
-            lane[index].kind = kind;
-        }
+    /// Merges the lanes of each group of clients.
+    #[must_use]
+    pub fn grouped<'a>(&self, groups: impl Iterator<Item = &'a [NodeId]>) -> Self {
+        let lanes = groups.map(|clients| {
+            let lanes = clients.iter().filter_map(|client| self.0.get(client.index()));
+            let mut marks = Vec::from_iter(lanes.flatten().copied());
+            marks.compact_sort_by_key(|mark| mark.operation.arrived);
+            marks
+        });
+        Self(lanes.collect())
     }
 
     /// All marks, lane by lane.
@@ -160,8 +176,9 @@ impl ClientLanes {
         self.0.iter().flatten()
     }
 
-    /// Draws the marks, with the anomalies on top. A mark that an earlier one of its kind would
-    /// hide is omitted, so the chart's width limits their number. `decorate` can add a link.
+    /// Draws the answered requests, the long waits above them, and the symbols on top. A mark that
+    /// an earlier one of its kind would hide is omitted, so the chart's width limits their number.
+    /// `decorate` can add a link.
     #[must_use]
     pub fn shapes(
         &self,
@@ -169,43 +186,119 @@ impl ClientLanes {
         thickness: f64,
         decorate: &dyn Fn(&ClientMark, Shape) -> Shape,
     ) -> Vec<Shape> {
-        let (mut bars, mut symbols) = (Vec::new(), Vec::new());
+        let mut shapes = Vec::new();
         for (lane, marks) in self.0.iter().enumerate() {
-            let mut drawn_until = [f64::NEG_INFINITY; ClientMarkKind::ALL.len()];
-            for mark in marks {
-                let left = chart.axis.position(mark.operation.invoked);
-                let right = chart.axis.position(mark.until).max(left + WIDTH_MIN);
-                if right < drawn_until[mark.kind as usize] + WIDTH_MIN / 2.0 {
-                    continue;
+            let area = |start: Tick, end: Tick| {
+                let left = chart.axis.position(start);
+                chart.span(lane, left..chart.axis.position(end).max(left + WIDTH_MIN), thickness)
+            };
+
+            let mut drawn_until = f64::NEG_INFINITY;
+            for mark in marks.iter().filter(|mark| !mark.is_long_wait()) {
+                let area = area(mark.operation.arrived, mark.until);
+                let is_under_symbol = mark.kind.has_symbol() && area.width() <= thickness;
+                if !is_under_symbol && area.right >= drawn_until + WIDTH_MIN / 2.0 {
+                    drawn_until = area.right;
+                    shapes.push(decorate(mark, ClientMarkKind::Answered.shape(area)));
                 }
-                drawn_until[mark.kind as usize] = right;
-                let area = chart.span(lane, left..right, thickness);
-                if mark.kind.is_anomaly() {
-                    symbols.push(decorate(mark, mark.kind.shape(area)));
+            }
+
+            for wait in long_waits(marks) {
+                shapes.push(decorate(wait.worst, wait.shape(area(wait.start, wait.end))));
+            }
+
+            let mut symbols = Vec::from_iter(marks.iter().filter(|mark| mark.kind.has_symbol()));
+            symbols.compact_sort_by_key(|mark| mark.until);
+            let mut drawn_at = [f64::NEG_INFINITY; ClientMarkKind::ALL.len()];
+            for mark in symbols {
+                let area = area(mark.operation.arrived, mark.until);
+                if area.right >= drawn_at[mark.kind as usize] + WIDTH_MIN / 2.0 {
+                    drawn_at[mark.kind as usize] = area.right;
+                    shapes.push(decorate(mark, mark.kind.shape(area)));
                 }
-                let bar = match mark.kind {
-                    kind if !kind.is_anomaly() => kind,
-                    _ if mark.operation.has_timed_out => ClientMarkKind::TimedOut,
-                    _ if area.width() > thickness => ClientMarkKind::Answered,
-                    _ => continue,
-                };
-                bars.push(decorate(mark, labeled_bar(bar, area, mark.wait())));
             }
         }
-        bars.append(&mut symbols);
-        bars
+        shapes
     }
 }
 
-/// A long wait shows its duration, if that fits.
-fn labeled_bar(kind: ClientMarkKind, area: Area, wait: Tick) -> Shape {
-    let class = match kind {
-        ClientMarkKind::TimedOut => "client-wait is-inverse",
-        ClientMarkKind::Unanswered => "client-wait",
-        _ => return kind.shape(area),
-    };
-    let label = format_rounded_duration(wait);
-    let fits = WAIT_FONT.width(&label) + 4.0 < area.width() && WAIT_FONT.size <= area.height();
-    let label = LaneChart::text(class, area.center(), WAIT_FONT, if fits { &label } else { "" });
-    Shape::group("").with(kind.shape(area)).with(label)
+fn marks_of(
+    client: &Client,
+    anomalies: &SortedMap<RequestId, ClientMarkKind>,
+    now: Tick,
+) -> Vec<ClientMark> {
+    let requests = client.requests();
+    let mut marks = Vec::new();
+    for (&operation, served_at) in requests.iter().zip(service_times(&requests)) {
+        let response = operation.response().map(|(time, _)| time);
+        // A client that expects no response has not waited for one.
+        let Some(until) = operation.waited_until(now).or(response) else { continue };
+        let kind = match anomalies.get(&operation.command.id) {
+            Some(anomaly) => *anomaly,
+            None if response.is_none() => ClientMarkKind::Unanswered,
+            None if operation.is_refused() => ClientMarkKind::Refused,
+            None if operation.has_timed_out => ClientMarkKind::TimedOut,
+            None => ClientMarkKind::Answered,
+        };
+        marks.push(ClientMark { operation, until, kind, served_at });
+    }
+    marks
+}
+
+/// Merges the long waits of a lane where they overlap.
+fn long_waits(marks: &[ClientMark]) -> Vec<LongWait<'_>> {
+    let mut waits: Vec<LongWait<'_>> = Vec::new();
+    for mark in marks.iter().filter(|mark| mark.is_long_wait()) {
+        match waits.last_mut() {
+            Some(wait) if mark.operation.arrived < wait.end => {
+                wait.end = wait.end.max(mark.until);
+                if mark.is_worse_than(wait.worst) {
+                    wait.worst = mark;
+                }
+            }
+            _ => {
+                waits.push(LongWait {
+                    start: mark.operation.arrived,
+                    end: mark.until,
+                    worst: mark,
+                });
+            }
+        }
+    }
+    waits
+}
+
+impl ClientMark {
+    const fn is_long_wait(&self) -> bool {
+        self.operation.has_timed_out || matches!(self.kind, ClientMarkKind::Unanswered)
+    }
+
+    /// The time until the client was served again, or else the time for which it waited in vain.
+    fn stall(&self) -> Tick {
+        self.served_at.unwrap_or(self.until).min(self.until) - self.operation.arrived
+    }
+
+    fn is_worse_than(&self, other: &Self) -> bool {
+        let is_unanswered = self.kind == ClientMarkKind::Unanswered;
+        if is_unanswered == (other.kind == ClientMarkKind::Unanswered) {
+            self.stall() > other.stall()
+        } else {
+            is_unanswered
+        }
+    }
+}
+
+impl LongWait<'_> {
+    /// A bar that shows the stall, if that fits.
+    fn shape(&self, area: Area) -> Shape {
+        let (kind, class) = match self.worst.kind {
+            ClientMarkKind::Unanswered => (ClientMarkKind::Unanswered, "client-wait"),
+            _ => (ClientMarkKind::TimedOut, "client-wait is-inverse"),
+        };
+        let label = format_rounded_duration(self.worst.stall());
+        let fits = WAIT_FONT.width(&label) + 4.0 < area.width() && WAIT_FONT.size <= area.height();
+        let label =
+            LaneChart::text(class, area.center(), WAIT_FONT, if fits { &label } else { "" });
+        Shape::group("").with(kind.shape(area)).with(label)
+    }
 }

@@ -8,7 +8,7 @@ use quorate_core::{
     AdminCommand, Argument, Language, Meta, NodeId, Parameter, Phrase, PooledString, Text, Tick,
     Transport, Unit, phrase, text, tr,
 };
-use quorate_simulator::{Action, DiskMode, Group, MessageId, NetworkChange};
+use quorate_simulator::{Action, DiskMode, Group, MessageId, NetworkChange, Pace};
 
 /// Returns a one-line description of an action.
 #[must_use]
@@ -29,6 +29,8 @@ pub fn describe_action(action: &Action, meta: &Meta) -> Text {
         Action::Isolate(nodes) => {
             text!("{nodes} is isolated" | "{nodes} are isolated", count = size(nodes))
         }
+        Action::Leader(Some(nodes)) => text!("The first election favors {nodes}"),
+        Action::Leader(None) => text!("The first election favors the last node"),
         Action::Site { name, members } => {
             text!("The site {name} contains {members}", name = PooledString::new(name))
         }
@@ -94,10 +96,16 @@ fn describe_client_action(action: &Action) -> Text {
         }
         Action::Retry { client, to: None } => text!("{client} retries its request"),
         Action::Retry { client, to: Some(node) } => text!("{client} resends its request to {node}"),
-        Action::Probe(Some(probe)) => text!(
-            "Each client now sends a request every {interval}",
-            interval = span(probe.interval)
-        ),
+        Action::Probe(Some(probe)) => match probe.pace {
+            Pace::Interval(interval) => text!(
+                "Each client now sends a request every {interval}, on average",
+                interval = span(interval)
+            ),
+            Pace::Rate(count) => text!(
+                "The clients now send {count} request a second, on average"
+                    | "The clients now send {count} requests a second, on average"
+            ),
+        },
         Action::ExpireRequest(client) => text!("{client}'s request times out"),
         _ => text!("The clients stop sending requests"),
     }

@@ -49,11 +49,12 @@ enum Verb {
     LoopMarker,
     Init,
     Site,
+    Leader,
     Probe,
 }
 
 /// All action verbs. A timestamp can also be followed by a client name or `end`.
-const VERBS: [(&str, Verb); 32] = [
+const VERBS: [(&str, Verb); 33] = [
     ("crash", Verb::Nodes(NodeVerb::Crash)),
     ("start", Verb::Nodes(NodeVerb::Start)),
     ("pause", Verb::Nodes(NodeVerb::Pause)),
@@ -85,6 +86,7 @@ const VERBS: [(&str, Verb); 32] = [
     ("loop", Verb::LoopMarker),
     ("init", Verb::Init),
     ("site", Verb::Site),
+    ("leader", Verb::Leader),
     ("probe", Verb::Probe),
 ];
 
@@ -131,11 +133,13 @@ pub(super) struct ActionParser {
     pub(super) setup: Setup,
     /// The sites that earlier statements have declared.
     pub(super) sites: Sites,
+    /// True if an earlier statement has placed the leader.
+    has_leader: bool,
 }
 
 impl ActionParser {
     pub(super) fn new(setup: &Setup) -> Self {
-        Self { setup: *setup, sites: Sites::new(setup, &[]) }
+        Self { setup: *setup, sites: Sites::new(setup, &[]), has_leader: false }
     }
 
     /// Parses the rest of a statement after its timestamp.
@@ -157,6 +161,13 @@ impl ActionParser {
         }
         if matches!(action, Action::Site { .. }) && at > Timestamp::default() {
             let problem = ErrorDetail::invalid(phrase!("time"), text!("schedule “site” at time 0"));
+            return Err(ScenarioError::at(time, problem));
+        }
+        if matches!(action, Action::Leader(_))
+            && (at > Timestamp::default() || std::mem::replace(&mut self.has_leader, true))
+        {
+            let problem =
+                ErrorDetail::invalid(phrase!("time"), text!("schedule “leader” once, at time 0"));
             return Err(ScenarioError::at(time, problem));
         }
         words.finish()?;
@@ -183,6 +194,8 @@ impl ActionParser {
         Ok(match verb {
             Verb::Nodes(verb) => self.node_action(verb, words)?,
             Verb::Site => self.site(words)?,
+            Verb::Leader if words.next_if("all").is_some() => Action::Leader(None),
+            Verb::Leader => Action::Leader(Some(self.nodes(words)?)),
             Verb::Probe => portable::probe(words)?,
             Verb::Cut => self.cut(words)?,
             Verb::Block => {

@@ -159,6 +159,7 @@ impl Header {
                 ));
             }
             self.setup.parameters.set(meta, position, value);
+            self.setup.typed.parameters[position] = true;
         }
         Ok(())
     }
@@ -200,7 +201,10 @@ impl Header {
             "u" => setup.network.duplication = per_mille(token, rest)?,
             "T" => setup.network.tail = per_mille(token, rest)?,
             "f" => self.fifo = Some(flag(token, rest)?),
-            "t" => setup.network.transport = transport(token, rest)?,
+            "t" => {
+                setup.network.transport = transport(token, rest)?;
+                setup.typed.transport = true;
+            }
             "e" => self.engine_version = Some(number(token, rest, 0..=u64::from(u32::MAX))? as u32),
             "h" => self.digest = Some(parse_digest(token, rest)?),
             "M" => setup.is_manual = flag(token, rest)?,

@@ -2,7 +2,7 @@
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{PooledString, Tick, phrase, text};
-use quorate_simulator::{Action, NodeRole, NodeVerb, Probe};
+use quorate_simulator::{Action, NodeRole, NodeVerb, Pace, Probe};
 
 use super::action::{ActionParser, ParticipantKind, is_verb};
 use super::cursor::Cursor;
@@ -13,7 +13,7 @@ use super::value;
 use crate::error::{BoxedError, ScenarioError};
 use crate::error_detail::ErrorDetail;
 use crate::keyword::Keyword;
-use crate::limits::{GROUPS_MAX, SITE_NAME_LETTERS_MAX};
+use crate::limits::{GROUPS_MAX, PROBE_KEYS_MAX, RATE_MAX, SITE_NAME_LETTERS_MAX};
 use crate::token::Token;
 
 /// Maps names to roles.
@@ -113,18 +113,42 @@ pub(super) fn probe(words: &mut Cursor<'_, '_>) -> Result<Action, BoxedError> {
     if words.next_if("off").is_some() {
         return Ok(Action::Probe(None));
     }
-    let interval = probe_duration(words)?;
-    let timeout = words.next_if("timeout").map(|_| probe_duration(words)).transpose()?;
-    Ok(Action::Probe(Some(Probe { interval, timeout })))
+    let pace = match words.next_if("rate") {
+        Some(_) => Pace::Rate(probe_number(words, RATE_MAX.into())? as u32),
+        None => Pace::Interval(probe_duration(words)?),
+    };
+    let mut probe = Probe::new(pace);
+    // Each option is read once, so that a repeated one is reported instead of overriding.
+    let mut options = vec!["reads", "keys", "timeout"];
+    while let Some(index) = options.iter().position(|option| words.next_if(option).is_some()) {
+        match options.remove(index) {
+            "reads" => {
+                let token = words.next(&value::invalid_ratio)?;
+                probe.reads = value::per_mille(token, token.text)?;
+            }
+            "keys" => probe.keys = probe_number(words, PROBE_KEYS_MAX.into())? as u16,
+            _ => probe.timeout = Some(probe_duration(words)?),
+        }
+    }
+    Ok(Action::Probe(Some(probe)))
 }
 
-/// A slot that a busy client skips is no event, so only this minimum bounds the number of slots.
+fn probe_number(words: &mut Cursor<'_, '_>, max: u64) -> Result<u64, BoxedError> {
+    let token = words.next(&|| {
+        ErrorDetail::invalid(
+            phrase!("value" as scenario),
+            text!("use an integer from {min} to {max}", min = 1_u64),
+        )
+    })?;
+    value::number(token, token.text, 1..=max)
+}
+
 fn probe_duration(words: &mut Cursor<'_, '_>) -> Result<Tick, BoxedError> {
     let invalid = || {
         ErrorDetail::invalid(
             phrase!("duration"),
             text!(
-                "use at least 1ms, as in “probe 300ms” or “probe 300ms timeout 1s”, or “probe off”"
+                "use at least 1ms, as in “probe 300ms” or “probe rate 50 timeout 1s”, or “probe off”"
             ),
         )
     };

@@ -1,7 +1,7 @@
 //! Parses the statements after the header. Each statement is a timestamp followed by an action.
 
 use quorate_core::{phrase, text};
-use quorate_simulator::{ScheduledAction, Timestamp};
+use quorate_simulator::{Action, ScheduledAction, Timestamp};
 
 use super::action::{ActionParser, END};
 use super::annotation;
@@ -87,6 +87,10 @@ impl StatementParser {
                     second_run.actions.push(other);
                 }
                 (Err(error), Err(_)) => return Err(error),
+                // Runs that are compared share their sites, so `first` would be no remedy.
+                (Err(error), Ok(site)) | (Ok(site), Err(error)) if is_site(&site) => {
+                    return Err(error);
+                }
                 (Err(mut error), Ok(_)) | (Ok(_), Err(mut error)) => {
                     error.problem = ErrorDetail::with_input(
                         phrase!("only one of the two compared runs accepts"),
@@ -125,10 +129,16 @@ impl StatementParser {
         }
         let shared = self.first.read(time, at, words)?;
         for parser in &mut self.further {
-            if parser.read(time, at, words).as_ref() != Ok(&shared) {
-                return Err(not_shared());
+            match parser.read(time, at, words) {
+                Ok(own) if own == shared => {}
+                Err(error) if is_site(&shared) => return Err(error),
+                _ => return Err(not_shared()),
             }
         }
         Ok(shared)
     }
+}
+
+const fn is_site(scheduled: &ScheduledAction) -> bool {
+    matches!(scheduled.action, Action::Site { .. })
 }

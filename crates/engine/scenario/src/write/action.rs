@@ -5,7 +5,7 @@ use std::fmt::{Display, Write};
 use quorate_core::{Key, Meta, Operation, TimerCode};
 use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageSelector,
-    NetworkChange, NodeRole, NodeVerb, Probe, Selection, Targets,
+    NetworkChange, NodeRole, NodeVerb, Pace, Probe, Selection, Targets,
 };
 
 use super::style::{Style, UNKNOWN, transport};
@@ -17,6 +17,11 @@ impl Style {
     pub(super) fn action_on_sites(self, action: &Action, meta: &Meta, sites: &Sites) -> String {
         if let Some(site) = sites.isolated_by(action) {
             return words(&[&"isolate", &site]);
+        }
+        if let Action::Leader(Some(nodes)) = action
+            && let Some(site) = sites.with_nodes(nodes)
+        {
+            return words(&[&"leader", &site]);
         }
         let groups = match action.targets() {
             Targets::Links(left, right) => vec![left, right],
@@ -47,6 +52,8 @@ impl Style {
             Action::ByRole(verb, role) => words(&[&self::verb(*verb), &self.role(*role)]),
             Action::Isolate(group) => words(&[&"isolate", group]),
             Action::Site { name, members } => words(&[&"site", name, members]),
+            Action::Leader(Some(group)) => words(&[&"leader", group]),
+            Action::Leader(None) => "leader all".to_owned(),
             Action::Probe(probe) => self.probe(*probe),
             Action::Start(group) => words(&[&"start", group]),
             Action::Pause(group) => words(&[&"pause", group]),
@@ -109,9 +116,22 @@ impl Style {
     }
 
     fn probe(self, probe: Option<Probe>) -> String {
-        let Some(Probe { interval, timeout }) = probe else { return "probe off".to_owned() };
-        let timeout = timeout.map(|timeout| words(&[&"timeout", &self.duration(timeout)]));
-        words(&[&"probe", &self.duration(interval), &timeout.unwrap_or_default()])
+        let Some(probe) = probe else { return "probe off".to_owned() };
+        let defaults = Probe::new(probe.pace);
+        let mut text = match probe.pace {
+            Pace::Interval(interval) => words(&[&"probe", &self.duration(interval)]),
+            Pace::Rate(rate) => words(&[&"probe rate", &rate]),
+        };
+        if probe.reads != defaults.reads {
+            text = words(&[&text, &"reads", &self.rate(probe.reads)]);
+        }
+        if probe.keys != defaults.keys {
+            text = words(&[&text, &"keys", &probe.keys]);
+        }
+        if let Some(timeout) = probe.timeout {
+            text = words(&[&text, &"timeout", &self.duration(timeout)]);
+        }
+        text
     }
 
     fn network_action(self, action: &Action) -> String {

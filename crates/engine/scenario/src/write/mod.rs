@@ -138,12 +138,43 @@ pub fn readable_action(action: &Action, meta: &Meta, sites: &Sites) -> String {
     Style::Readable.action_on_sites(action, meta, sites)
 }
 
-/// The settings of a readable header, one word each. Those with default values are omitted, except
-/// for the cluster's size and the seed.
+/// The protocol's own settings, one word each as in a readable header: its parameters, bugs and
+/// transport. Those with default values are omitted, unless they were typed.
 #[must_use]
 pub fn setting_words(setup: &Setup) -> Vec<String> {
-    let header = header(&Scenario::new(*setup), Style::Readable);
-    header.split(' ').skip(1).map(str::to_owned).collect()
+    let defaults = Setup::new(setup.protocol, setup.seed);
+    let mut header = Header { text: String::new(), style: Style::Readable };
+    header.add_transport(setup, &defaults);
+    header.add_protocol_settings(setup, &defaults);
+    header.text.split_whitespace().map(str::to_owned).collect()
+}
+
+/// The cluster's size, the seed and the environment, one word each as in a readable header. Every
+/// setup has the same settings in the same order.
+#[must_use]
+pub fn condition_words(setup: &Setup) -> Vec<String> {
+    let mut header = Header { text: String::new(), style: Style::Readable };
+    header.add_cluster(setup);
+    for (letter, value) in environment(setup, Style::Readable) {
+        header.add(letter, &value);
+    }
+    header.text.split_whitespace().map(str::to_owned).collect()
+}
+
+/// The one-letter name and the value of each setting of the environment.
+fn environment(setup: &Setup, style: Style) -> [(&'static str, String); 9] {
+    let Setup { network, disk, workload, keys, timer_accuracy, .. } = setup;
+    [
+        ("d", style.range(network.delay)),
+        ("k", style.range(*disk)),
+        ("w", style.duration(*workload)),
+        ("K", keys.to_string()),
+        ("G", style.duration(timer_accuracy.granularity)),
+        ("J", style.duration(timer_accuracy.jitter)),
+        ("l", style.rate(network.loss)),
+        ("u", style.rate(network.duplication)),
+        ("T", style.rate(network.tail)),
+    ]
 }
 
 /// The name of a transport in a script.
@@ -223,9 +254,7 @@ fn merge_actions(
 fn header(scenario: &Scenario, style: Style) -> String {
     let Scenario { setup, engine_version, digest, .. } = scenario;
     let mut header = Header { text: link_name(setup.protocol).into_owned(), style };
-    header.add("n", &setup.nodes);
-    header.add("c", &setup.clients);
-    header.add("x", &setup.seed);
+    header.add_cluster(setup);
     header.add_non_defaults(setup, &Setup::new(setup.protocol, setup.seed));
     if let Some(engine) = engine_version {
         header.add("e", engine);
@@ -266,14 +295,35 @@ impl Header {
         };
     }
 
-    /// Adds the settings that differ from the defaults. The cluster size and the seed are written
-    /// separately.
+    fn add_cluster(&mut self, setup: &Setup) {
+        self.add("n", &setup.nodes);
+        self.add("c", &setup.clients);
+        self.add("x", &setup.seed);
+    }
+
+    /// Adds the settings that differ from the defaults, or were typed. The cluster size and the
+    /// seed are written separately.
     fn add_non_defaults(&mut self, setup: &Setup, defaults: &Setup) {
-        self.add_environment(setup, defaults);
+        let values = environment(setup, self.style);
+        for ((letter, value), (_, default)) in values.iter().zip(&environment(defaults, self.style))
+        {
+            if value != default {
+                self.add(letter, value);
+            }
+        }
+        self.add_transport(setup, defaults);
+        if setup.is_manual != defaults.is_manual {
+            self.add("M", &u8::from(setup.is_manual));
+        }
+        self.add_protocol_settings(setup, defaults);
+    }
+
+    fn add_protocol_settings(&mut self, setup: &Setup, defaults: &Setup) {
         let meta = setup.protocol.meta();
         for position in 0..meta.parameters.len() {
             let value = setup.parameters.get(position);
-            if value != defaults.parameters.get(position) {
+            let is_typed = setup.typed.parameters[position] && !defaults.typed.parameters[position];
+            if is_typed || value != defaults.parameters.get(position) {
                 let (id, value) = self.style.parameter(position, value, meta);
                 self.add_parameter(id, &value);
             }
@@ -297,44 +347,20 @@ impl Header {
     }
 
     fn add_parameter(&mut self, id: &str, value: &dyn Display) {
-        // Some one-letter parameter names collide with setting names. For consistency, all
-        // one-letter parameters are written with the `P` prefix.
-        if self.style == Style::Readable && id.len() > 1 && has_readable_name(id) {
+        if self.style == Style::Readable && has_readable_name(id) {
             let _ = write!(self.text, " {id}={value}");
         } else {
             self.add("P", &format_args!("{id}-{value}"));
         }
     }
 
-    fn add_environment(&mut self, setup: &Setup, defaults: &Setup) {
-        let style = self.style;
-        let values = |Setup { network, disk, workload, keys, timer_accuracy, .. }: &Setup| {
-            [
-                ("d", style.range(network.delay)),
-                ("k", style.range(*disk)),
-                ("w", style.duration(*workload)),
-                ("K", keys.to_string()),
-                ("G", style.duration(timer_accuracy.granularity)),
-                ("J", style.duration(timer_accuracy.jitter)),
-                ("l", style.rate(network.loss)),
-                ("u", style.rate(network.duplication)),
-                ("T", style.rate(network.tail)),
-            ]
-        };
-        for ((letter, value), (_, default)) in values(setup).iter().zip(&values(defaults)) {
-            if value != default {
-                self.add(letter, value);
-            }
-        }
+    fn add_transport(&mut self, setup: &Setup, defaults: &Setup) {
         let network = &setup.network;
         if network.fifo != Network::reliable(network.transport).fifo {
             self.add("f", &u8::from(network.fifo));
         }
-        if network.transport != defaults.network.transport {
+        if setup.typed.transport || network.transport != defaults.network.transport {
             self.add("t", &transport(network.transport));
-        }
-        if setup.is_manual != defaults.is_manual {
-            self.add("M", &u8::from(setup.is_manual));
         }
     }
 

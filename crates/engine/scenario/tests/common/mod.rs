@@ -38,6 +38,7 @@ static META: Meta = Meta {
             choices: &[],
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         },
         Parameter {
             id: "mode",
@@ -52,6 +53,7 @@ static META: Meta = Meta {
             ],
             is_fixed: false,
             is_drawn_separately: false,
+            follows_delay: false,
         },
     ],
     message_kinds: &[Kind { id: "nothing", label: phrase!("still"), tone: Tone::Neutral }],

@@ -97,6 +97,7 @@ impl Action {
             | Self::Pause(nodes)
             | Self::Resume(nodes)
             | Self::Isolate(nodes)
+            | Self::Leader(Some(nodes))
             | Self::SetNodeParameter { nodes, .. }
             | Self::SetNodeBug { nodes, .. } => Targets::Nodes(nodes),
             Self::ByRole(_, role) => Targets::Role(*role),
@@ -130,6 +131,7 @@ impl Action {
             | Self::SetNetwork(_)
             | Self::SetManual(_)
             | Self::Site { .. }
+            | Self::Leader(None)
             | Self::Probe(_)
             | Self::LoopMarker => Targets::All,
         }
@@ -191,6 +193,7 @@ impl Action {
             | Self::LoopMarker
             | Self::SetManual(_)
             | Self::Site { .. }
+            | Self::Leader(_)
             | Self::Probe(_)
             | Self::DeliverMatching(_) => ActionFault::None,
         }

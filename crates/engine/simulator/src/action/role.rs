@@ -4,13 +4,14 @@ use quorate_core::{NodeId, Status, Text, text};
 
 use super::{Action, Group};
 use crate::availability::Availability;
+use crate::client::Client;
 use crate::world::World;
 
 /// A set of nodes that each run determines when an action is applied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeRole {
     /// The [leader](World::leader). In a protocol without leaders, it is the node that serves the
-    /// first client, once a probe has begun.
+    /// first client's writes, once a probe has begun.
     Leader,
     /// The next running node after the leader.
     Follower,
@@ -109,9 +110,10 @@ impl Availability {
 impl World {
     /// The node that [`NodeRole::Leader`] selects.
     pub(crate) fn node_in_leader_role(&self) -> Option<NodeId> {
-        if self.setup().protocol.meta().roles.iter().any(|role| role.is_leader) {
+        // A role without a crown leads one request, so which node has it is a coincidence.
+        if self.setup().protocol.meta().roles.iter().any(|role| role.has_crown) {
             return self.leader();
         }
-        self.leader().or_else(|| self.clients.first()?.probe_server())
+        self.clients.first().and_then(Client::probe_server).or_else(|| self.leader())
     }
 }

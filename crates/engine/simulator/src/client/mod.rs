@@ -1,37 +1,44 @@
 //! Simulated clients, which send requests, retry after timeouts and record their operations.
 //!
 //! A [`Client`] is a sans-IO state machine: each handler returns a [`ClientAction`] for the
-//! simulator to execute.
+//! simulator to execute. Its requests use *sessions*, each with one request at a time. Scripted
+//! requests use the first, which has the client's own ID. Only a probe opens more.
 
 mod anomaly;
 mod attempts;
 mod driver;
 mod operation;
+mod policy;
 mod probe;
 mod replicas;
 mod report;
+mod session;
 mod versions;
+mod waits;
 
 use quorate_core::fifo::take_first;
 use quorate_core::random::{Purpose, below, between};
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    Argument, Command, Context, Key, NodeId, Operation, Outcome, RequestId, Service, SharedVec,
-    Tick, text,
+    Argument, Command, CompactSort, Context, Key, NodeId, Operation, Outcome, RequestId, Service,
+    SharedVec, Tick, text,
 };
 
 pub use self::anomaly::{ClientAnomaly, DivergedKey, LostClientWrite, StaleRead};
-use self::attempts::{Attempts, successor};
+use self::attempts::successor;
 pub use self::operation::{ClientOperation, NoResponse};
-use self::probe::Home;
-pub use self::probe::Probe;
-pub(crate) use self::probe::ProbeState;
+pub(crate) use self::policy::ClientPolicy;
+use self::policy::Servers;
+pub(crate) use self::probe::Arrivals;
+pub use self::probe::{Pace, Probe};
 pub use self::replicas::StoredCopy;
-pub use self::report::{ClientFigures, ClientReport, Latency};
+pub use self::report::{ClientFigures, ClientReport};
+use self::session::{PendingRequest, Session};
 pub(crate) use self::versions::HistoryCache;
+pub use self::waits::{Latency, Wait, Waits, service_times};
 use crate::kernel::Kernel;
 use crate::network::flight::{Reply, Request};
-use crate::queue::{Entry, PendingEvent, Queue, Wakeup};
+use crate::queue::{Entry, PendingEvent, Queue};
 use crate::record::Record;
 
 quorate_core::rules! {
@@ -49,16 +56,15 @@ quorate_core::rules! {
 /// The generated workload starts after this delay, which gives the cluster time to initialize.
 const WORKLOAD_START: Tick = 400 * MILLISECOND;
 
-/// The client timeout in a network without delay.
-const BASE_TIMEOUT: Tick = 500 * MILLISECOND;
+/// The number of requests that a client can have pending at once.
+pub const SESSIONS_MAX: usize = 256;
 
 /// A client of the cluster.
 #[derive(Clone, Debug)]
 pub struct Client {
     id: NodeId,
-    /// The sequence number of the latest request.
-    sequence: u32,
-    pub(crate) pending: Option<PendingRequest>,
+    /// The sessions that it has used so far. There is at least one.
+    sessions: Vec<Session>,
     /// The presumed leader.
     leader_hint: Option<NodeId>,
     /// The node that handled the latest completed or abandoned request.
@@ -66,22 +72,34 @@ pub struct Client {
     /// The last node at which a request timed out. The client ignores redirects to this node,
     /// because it may be a deposed leader that its followers still recognize.
     last_timed_out: Option<NodeId>,
-    /// Set from the first probe on.
-    home: Option<Home>,
-    /// The nodes tried for the pending request.
-    attempts: Attempts,
-    /// The requests queued behind the pending one. The flag is [`ClientOperation::is_scripted`].
-    backlog: Vec<(RequestTarget, Operation, bool)>,
+    /// Set from the first probe on. They take the place of the two nodes above.
+    servers: Option<Servers>,
+    /// The requests that wait for the first session.
+    backlog: Vec<QueuedRequest>,
+    /// A probe's requests. Those from `next_arrival` on wait for any session. Snapshots share the
+    /// list, which is long under overload.
+    arrivals: SharedVec<QueuedRequest>,
+    next_arrival: usize,
+    /// The operations of all sessions, in the order in which they were sent.
     operations: SharedVec<ClientOperation>,
+    /// The number of those that have a response.
+    response_count: usize,
     /// The number of changes to `operations`.
     revision: u64,
-    /// The session context from the latest response. The client sends it with the next request.
-    context: Context,
-    timeout: Wakeup,
     /// True if the next workload request is in the event queue.
     is_workload_scheduled: bool,
     /// The number of random draws so far.
     draw_count: u64,
+}
+
+/// A request that has not been sent yet.
+#[derive(Clone, Copy, Debug)]
+struct QueuedRequest {
+    target: RequestTarget,
+    operation: Operation,
+    is_scripted: bool,
+    /// The time from which its latency counts. Before a probe, that begins with the first attempt.
+    arrived: Option<Tick>,
 }
 
 /// The target of a client request.
@@ -95,29 +113,7 @@ pub(crate) enum RequestTarget {
     Only(NodeId),
 }
 
-/// A request that is waiting for a response.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PendingRequest {
-    pub(crate) command: Command,
-    to: NodeId,
-    /// The node that the client chose last, before it followed any redirect.
-    origin: NodeId,
-    /// True if the request is pinned to one node, so the client must not try other nodes.
-    pub(crate) pinned: bool,
-    /// True if the request is sent to a single node, even if the protocol's clients normally
-    /// broadcast.
-    is_unicast: bool,
-    /// The request's index in the client's list of operations.
-    operation_index: usize,
-    /// The time from which the request's liveness deadline is measured. This is the time of the
-    /// first attempt made while the cluster can make progress and the client can reach it.
-    pub(crate) liveness_start: Option<Tick>,
-    /// The tick and queue sequence number of the timeout event.
-    deadline: (Tick, u64),
-    timeout_start: Tick,
-}
-
-/// The action that a client takes after handling an event.
+/// The action that a session takes after handling an event.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ClientAction {
     /// Wait for the next event.
@@ -132,57 +128,106 @@ impl Client {
     pub(crate) fn new(id: NodeId) -> Self {
         Self {
             id,
-            sequence: 0,
-            pending: None,
+            sessions: vec![Session::new(id)],
             leader_hint: None,
             last_server: None,
             last_timed_out: None,
-            home: None,
-            attempts: Attempts::default(),
+            servers: None,
             backlog: Vec::new(),
+            arrivals: SharedVec::default(),
+            next_arrival: 0,
             operations: SharedVec::default(),
+            response_count: 0,
             revision: 0,
-            context: Context::default(),
-            timeout: Wakeup::default(),
             is_workload_scheduled: false,
             draw_count: 0,
         }
     }
 
-    /// All operations that the client has issued, oldest first.
+    /// All operations that the client has sent, oldest first.
     #[must_use]
     pub const fn operations(&self) -> &SharedVec<ClientOperation> {
         &self.operations
     }
 
-    /// The session context that the client will send with its next request.
+    /// The number of responses that it has received.
     #[must_use]
-    pub const fn context(&self) -> &Context {
-        &self.context
+    pub const fn response_count(&self) -> usize {
+        self.response_count
     }
 
-    /// The pending request and the node that it was last sent to.
+    /// The operations that it has sent, and those that wait for a session during a probe, in the
+    /// order of their arrivals. The latter have the sequence number 0.
+    #[must_use]
+    pub fn requests(&self) -> Vec<ClientOperation> {
+        let mut requests = Vec::from_iter(self.operations.iter().copied());
+        let waiting = self.arrivals.range(self.next_arrival, self.arrivals.len());
+        for queued in self.backlog.iter().chain(waiting) {
+            let id = RequestId { client: self.id, sequence: 0 };
+            requests.extend(queued.arrived.map(|arrived| queued.start(id, arrived)));
+        }
+        requests.compact_sort_by_key(|request| request.arrived);
+        requests
+    }
+
+    /// The context that the first session will send with its next request.
+    #[must_use]
+    pub fn context(&self) -> &Context {
+        &self.sessions[0].context
+    }
+
+    /// The sequence number of the first session's latest request.
+    #[must_use]
+    pub fn sequence(&self) -> u32 {
+        self.sessions[0].sequence()
+    }
+
+    /// The pending request of the first session.
+    #[must_use]
+    pub fn own_request(&self) -> Option<Command> {
+        self.sessions[0].pending.map(|pending| pending.command)
+    }
+
+    fn session(&mut self, id: NodeId) -> &mut Session {
+        &mut self.sessions[id.session_number()]
+    }
+
+    pub(crate) fn pending_requests(&self) -> impl Iterator<Item = &PendingRequest> {
+        self.sessions.iter().filter_map(|session| session.pending.as_ref())
+    }
+
+    pub(crate) fn pending_requests_mut(&mut self) -> impl Iterator<Item = &mut PendingRequest> {
+        self.sessions.iter_mut().filter_map(|session| session.pending.as_mut())
+    }
+
+    /// The first pending request, and the node that it was last sent to.
     #[must_use]
     pub fn pending_request(&self) -> Option<(Command, NodeId)> {
-        self.pending.map(|pending_request| (pending_request.command, pending_request.to))
+        self.pending_requests().next().map(|pending| (pending.command, pending.to))
     }
 
-    /// The only node to which the client sends its pending request, if that request is pinned.
+    /// The session of that request.
+    pub(crate) fn busy_session(&self) -> Option<NodeId> {
+        self.pending_request().map(|(command, _)| command.id.client)
+    }
+
+    /// The only node to which the client sends that request, if it is pinned.
     #[must_use]
     pub fn pinned_node(&self) -> Option<NodeId> {
-        self.pending.filter(|request| request.pinned).map(|request| request.to)
+        self.pending_requests().next().filter(|request| request.pinned).map(|request| request.to)
     }
 
-    /// The time of the first attempt of the pending request, unless it is pinned to a node.
+    /// The time of the first attempt of the oldest pending request that is not pinned to a node.
     pub(crate) fn waiting_since(&self) -> Option<Tick> {
-        let pending = self.pending.filter(|pending| !pending.pinned)?;
-        Some(self.operations.get(pending.operation_index)?.invoked)
+        let unpinned = self.pending_requests().filter(|pending| !pending.pinned);
+        let oldest = unpinned.map(|pending| pending.operation_index).min()?;
+        Some(self.operations.get(oldest)?.invoked)
     }
 
-    /// The start and the end of the pending request's timeout.
+    /// The start and the end of the first pending request's timeout.
     #[must_use]
     pub fn timeout_period(&self) -> Option<(Tick, Tick)> {
-        self.pending.map(|pending| (pending.timeout_start, pending.deadline.0))
+        self.pending_requests().next().map(|pending| (pending.timeout_start, pending.deadline.0))
     }
 
     /// The node that the client presumes to be the leader.
@@ -197,82 +242,125 @@ impl Client {
         self.pending_request().map(|(_, node)| node).or(self.last_server)
     }
 
-    /// The number of requests that are queued behind the pending one and have not been sent.
+    /// The node that serves the client's writes, once a probe has begun.
+    pub(crate) fn probe_server(&self) -> Option<NodeId> {
+        self.servers.map(|servers| servers.writes.node)
+    }
+
+    /// The number of requests that wait for a session, and have not been sent.
     #[must_use]
     pub const fn queued_requests(&self) -> usize {
-        self.backlog.len()
+        self.backlog.len() + self.arrivals.len() - self.next_arrival
+    }
+
+    /// True if a request has ever found every session busy.
+    #[must_use]
+    pub fn has_run_out_of_sessions(&self) -> bool {
+        self.next_arrival < self.arrivals.len()
+            || self.operations.iter().any(|sent| !sent.is_scripted && sent.arrived < sent.invoked)
     }
 
     /// The operation that a request started. Returns `None` while the request is queued.
     #[must_use]
     pub fn operation(&self, request: RequestId) -> Option<&ClientOperation> {
-        self.operations.get((request.sequence as usize).checked_sub(1)?)
+        self.operations.get(self.operation_index(request)?)
+    }
+
+    fn operation_index(&self, request: RequestId) -> Option<usize> {
+        let session = self.sessions.get(request.client.session_number())?;
+        session.operations.get((request.sequence as usize).checked_sub(1)?).copied()
+    }
+
+    /// The latest operation of one session.
+    pub(crate) fn latest_operation(&self, session: NodeId) -> Option<&ClientOperation> {
+        self.operations.get(*self.sessions[session.session_number()].operations.last()?)
     }
 
     /// The latest request that an action issued. A queued one has the ID that it will be sent with.
     #[must_use]
     pub fn latest_scripted(&self) -> Option<Command> {
-        let Some(index) = self.backlog.iter().rposition(|(.., is_scripted)| *is_scripted) else {
+        let Some(index) = self.backlog.iter().rposition(|queued| queued.is_scripted) else {
             return Some(self.operations.iter().rev().find(|it| it.is_scripted)?.command);
         };
-        let id = RequestId { client: self.id, sequence: self.sequence + 1 + index as u32 };
-        Some(Command { id, operation: self.backlog[index].1 })
+        let id = RequestId { client: self.id, sequence: self.sequence() + 1 + index as u32 };
+        Some(Command { id, operation: self.backlog[index].operation })
     }
 
-    /// Queues a scripted request behind the pending one.
-    pub(crate) fn enqueue(&mut self, to: RequestTarget, operation: Operation) -> ClientAction {
-        self.backlog.push((to, operation, true));
+    /// Queues a scripted request for the first session.
+    pub(crate) fn enqueue(
+        &mut self,
+        target: RequestTarget,
+        operation: Operation,
+        kernel: &Kernel,
+    ) -> ClientAction {
+        let arrived = self.servers.and(Some(kernel.now));
+        self.backlog.push(QueuedRequest { target, operation, is_scripted: true, arrived });
         self.start_if_idle()
     }
 
-    const fn start_if_idle(&self) -> ClientAction {
-        if self.pending.is_some() { ClientAction::Wait } else { ClientAction::StartRequest }
+    fn start_if_idle(&self) -> ClientAction {
+        if self.own_request().is_some() { ClientAction::Wait } else { ClientAction::StartRequest }
     }
 
-    /// Queues a random request.
+    /// Queues a random request for the first session.
     pub(crate) fn on_workload(&mut self, kernel: &Kernel) -> ClientAction {
         self.is_workload_scheduled = false;
         let operation = random_operation(self.draw(kernel), kernel.setup.keys);
-        self.enqueue_automatic(operation)
-    }
-
-    fn enqueue_automatic(&mut self, operation: Operation) -> ClientAction {
-        self.backlog.push((RequestTarget::Leader, operation, false));
+        self.backlog.push(QueuedRequest::automatic(operation, None));
         self.start_if_idle()
     }
 
-    /// Tries the next node, or gives up if the request is pinned.
-    pub(crate) fn on_timeout(&mut self, kernel: &mut Kernel, record: &mut Record) -> ClientAction {
-        self.timeout.clear();
-        let pending = self.pending.expect("a timeout requires a pending request");
+    /// Queues a probe's request. Returns the lowest free session, if there is one.
+    fn on_arrival(&mut self, operation: Operation, now: Tick) -> Option<NodeId> {
+        self.arrivals.push(QueuedRequest::automatic(operation, Some(now)));
+        if let Some(free) = self.sessions.iter().find(|session| session.pending.is_none()) {
+            return Some(free.id);
+        }
+        if self.sessions.len() == SESSIONS_MAX {
+            return None;
+        }
+        let id = self.id.session(self.sessions.len());
+        self.sessions.push(Session::new(id));
+        Some(id)
+    }
+
+    /// Tries the next node, or gives up if the session's request is pinned.
+    fn on_timeout(&mut self, id: NodeId, kernel: &Kernel, record: &mut Record) -> ClientAction {
+        self.session(id).timeout.clear();
+        let mut pending = self.session(id).pending.expect("a timeout requires a pending request");
         let node = pending.to;
         self.edit(pending.operation_index).has_timed_out = true;
         if pending.pinned {
             self.edit(pending.operation_index).no_response = Some(NoResponse::GaveUp(kernel.now));
-            self.last_server = self.server();
-            self.pending = None;
             let timeout = Argument::Duration(kernel.client_timeout());
             record.record_rule(|| NOT_ANSWERED.fired([self.id.into(), node.into(), timeout]));
-            return ClientAction::StartRequest;
+            return self.finish_request(pending);
         }
-        let next = match &mut self.home {
-            Some(home) => home.after_timeout(pending.origin, kernel.cluster_size()),
-            None => self.attempts.on_timeout(node),
+        pending.is_unicast = false;
+        pending.origin = match &self.servers {
+            Some(servers) => servers.after_timeout(
+                pending.origin,
+                &mut pending.alternative,
+                kernel.cluster_size(),
+            ),
+            None => self.session(id).attempts.on_timeout(node),
         };
-        self.pending = Some(PendingRequest { is_unicast: false, origin: next, ..pending });
+        self.session(id).pending = Some(pending);
         (self.leader_hint, self.last_timed_out) = (None, Some(node));
-        ClientAction::SendTo(next)
+        ClientAction::SendTo(pending.origin)
     }
 
-    /// Resends the pending request before it times out. If the client switches nodes, the previous
+    /// Resends a session's request before it times out. If the client switches nodes, the previous
     /// node is treated as having timed out.
     pub(crate) fn retry(
         &mut self,
+        session: NodeId,
         to: Option<NodeId>,
         kernel: &Kernel,
         record: &mut Record,
     ) -> ClientAction {
-        let Some(PendingRequest { to: previous, pinned, .. }) = self.pending else {
+        let Some(PendingRequest { to: previous, pinned, .. }) = self.session(session).pending
+        else {
             record.reject(text!("{client} has no pending request to retry", client = self.id));
             return ClientAction::Wait;
         };
@@ -286,8 +374,9 @@ impl Client {
 
     /// Records that one of this client's requests has reached `node`.
     pub(crate) fn on_request_arrival(&mut self, request: &Request, node: NodeId) {
-        if request.command.id.sequence == self.sequence {
-            self.attempts.on_arrival(*request.attempt, node);
+        let session = self.session(request.command.id.client);
+        if request.command.id.sequence == session.sequence() {
+            session.attempts.on_arrival(*request.attempt, node);
         }
     }
 
@@ -299,28 +388,20 @@ impl Client {
         kernel: &Kernel,
         record: &mut Record,
     ) -> ClientAction {
-        let Some(pending) = self.pending.filter(|it| it.command.id == reply.request) else {
+        let Some(session) = self.sessions.get_mut(reply.request.client.session_number()) else {
+            return ClientAction::Wait;
+        };
+        let Some(pending) = session.pending.filter(|pending| pending.command.id == reply.request)
+        else {
             return ClientAction::Wait;
         };
         if !reply.context.numbers().is_empty() {
-            self.context = reply.context.clone();
+            session.context = reply.context.clone();
         }
-        let nodes = kernel.cluster_size();
         match reply.outcome {
-            Outcome::Redirect(Some(leader)) if !pending.pinned && leader.index() < nodes => {
-                // A lab's tests must treat a solution as they did when its grade was stored. Their
-                // event limit ends any chain.
-                let is_lab =
-                    kernel.setup.protocol.source().is_some_and(|it| !it.checker.is_empty());
-                if !self.attempts.close(from) && !is_lab {
-                    return ClientAction::Wait;
-                }
-                let is_suspect = self.last_timed_out == Some(leader) && self.home.is_none();
-                let to = if is_suspect { successor(pending.to, nodes) } else { leader };
-                self.leader_hint = Some(to);
-                return ClientAction::SendTo(to);
+            Outcome::Redirect(leader) if !pending.pinned => {
+                return self.follow_redirect(pending, from, leader, kernel);
             }
-            Outcome::Redirect(_) if !pending.pinned => return ClientAction::Wait,
             Outcome::Redirect(leader) => {
                 let (client, node) = (self.id.into(), pending.to.into());
                 record.record_rule(|| match leader {
@@ -331,62 +412,122 @@ impl Client {
                     Some(NoResponse::GaveUp(kernel.now));
             }
             Outcome::Done(_) | Outcome::Rejected => {
+                self.response_count += 1;
+                let operation = self.edit(pending.operation_index);
+                operation.returned = Some((kernel.now, reply.outcome));
+                operation.newest_sibling = *reply.newest_sibling;
+                let arrived = operation.arrived;
                 if !pending.pinned {
-                    // The response may be to an earlier attempt.
-                    let stays = self.home.is_some() && self.attempts.has_tried(from);
-                    let server = if stays { from } else { pending.to };
-                    (self.leader_hint, self.last_timed_out) = (Some(server), None);
+                    self.remember_server(pending, from, arrived, kernel.now);
                 }
-                self.edit(pending.operation_index).returned = Some((kernel.now, reply.outcome));
             }
         }
-        self.last_server = self.server();
-        self.pending = None;
+        self.finish_request(pending)
+    }
+
+    fn follow_redirect(
+        &mut self,
+        pending: PendingRequest,
+        from: NodeId,
+        leader: Option<NodeId>,
+        kernel: &Kernel,
+    ) -> ClientAction {
+        let nodes = kernel.cluster_size();
+        let Some(leader) = leader.filter(|leader| leader.index() < nodes) else {
+            return ClientAction::Wait;
+        };
+        // A lab's tests must treat a solution as they did when its grade was stored. Their event
+        // limit ends any chain.
+        let is_lab = kernel.setup.protocol.source().is_some_and(|it| !it.checker.is_empty());
+        if !self.session(pending.command.id.client).attempts.close(from) && !is_lab {
+            return ClientAction::Wait;
+        }
+        let is_suspect = self.last_timed_out == Some(leader) && self.servers.is_none();
+        let to = if is_suspect { successor(pending.to, nodes) } else { leader };
+        self.leader_hint = Some(to);
+        ClientAction::SendTo(to)
+    }
+
+    /// Notes where the next request should start, after `from` has answered this one.
+    fn remember_server(&mut self, pending: PendingRequest, from: NodeId, arrived: Tick, now: Tick) {
+        let was_tried = self.session(pending.command.id.client).attempts.has_tried(from);
+        let mut server = pending.to;
+        if let Some(servers) = &mut self.servers {
+            // The response may be to an earlier attempt.
+            if was_tried {
+                server = from;
+            }
+            servers.on_response(pending.command.operation, arrived, server, now);
+        }
+        (self.leader_hint, self.last_timed_out) = (Some(server), None);
+    }
+
+    fn finish_request(&mut self, pending: PendingRequest) -> ClientAction {
+        self.last_server = Some(pending.to);
+        self.session(pending.command.id.client).pending = None;
         ClientAction::StartRequest
     }
 
-    /// Dequeues the next request from the backlog and picks the first node to try.
-    fn start_request(&mut self, kernel: &Kernel) -> Option<(Command, NodeId)> {
-        debug_assert!(self.pending.is_none(), "a client has one pending request at a time");
-        let (target, operation, is_scripted) = take_first(&mut self.backlog)?;
-        self.sequence += 1;
-        let command =
-            Command { id: RequestId { client: self.id, sequence: self.sequence }, operation };
+    /// Removes the oldest request that a session can send. Scripted requests come first.
+    fn dequeue(&mut self, session: NodeId) -> Option<QueuedRequest> {
+        if session == self.id && !self.backlog.is_empty() {
+            return take_first(&mut self.backlog);
+        }
+        let arrival = *self.arrivals.get(self.next_arrival)?;
+        self.next_arrival += 1;
+        if self.next_arrival == self.arrivals.len() {
+            self.arrivals = SharedVec::default();
+            self.next_arrival = 0;
+        }
+        Some(arrival)
+    }
+
+    /// Picks the first node to try.
+    fn first_node(&mut self, request: &QueuedRequest, kernel: &Kernel) -> NodeId {
+        // Every request draws, so that its target does not change the later workload.
         let random = NodeId::new(below(self.draw(kernel), kernel.cluster_size() as u64) as u16);
-        let default = match self.home {
-            Some(home) => home.node,
-            None if kernel.setup.is_manual => NodeId::new(0),
-            None => random,
-        };
-        let to = match target {
-            RequestTarget::Leader => self.leader_hint.unwrap_or(default),
-            RequestTarget::First(node) | RequestTarget::Only(node) => node,
-        };
-        let awaits_response = kernel.clients_await_responses();
-        if awaits_response {
-            self.attempts.reset(kernel.cluster_size());
-            self.pending = Some(PendingRequest {
-                command,
+        match (request.target, &mut self.servers) {
+            (RequestTarget::First(node) | RequestTarget::Only(node), _) => node,
+            (RequestTarget::Leader, Some(servers)) => servers.server_for(request.operation).node,
+            (RequestTarget::Leader, None) if kernel.setup.is_manual => {
+                self.leader_hint.unwrap_or(NodeId::new(0))
+            }
+            (RequestTarget::Leader, None) => self.leader_hint.unwrap_or(random),
+        }
+    }
+
+    /// Starts a free session's next request, and returns it with the first node to try.
+    fn start_request(&mut self, id: NodeId, kernel: &Kernel) -> Option<(Command, NodeId)> {
+        debug_assert!(self.session(id).pending.is_none(), "a session has one request at a time");
+        let queued = self.dequeue(id)?;
+        let to = self.first_node(&queued, kernel);
+        let alternative = self.servers.map_or(to, |servers| servers.home);
+        let operation_index = self.operations.len();
+
+        let session = self.session(id);
+        session.operations.push(operation_index);
+        let mut operation =
+            queued.start(RequestId { client: id, sequence: session.sequence() }, kernel.now);
+        if kernel.clients_await_responses() {
+            session.attempts.reset(kernel.cluster_size());
+            session.pending = Some(PendingRequest {
+                command: operation.command,
                 to,
                 origin: to,
-                pinned: matches!(target, RequestTarget::Only(_)),
-                is_unicast: !matches!(target, RequestTarget::Leader),
-                operation_index: self.operations.len(),
+                alternative,
+                pinned: matches!(queued.target, RequestTarget::Only(_)),
+                is_unicast: !matches!(queued.target, RequestTarget::Leader),
+                operation_index,
                 liveness_start: None,
                 deadline: (0, 0),
                 timeout_start: 0,
             });
+        } else {
+            operation.no_response = Some(NoResponse::NotAwaited(None));
         }
-        self.operations.push(ClientOperation {
-            command,
-            invoked: kernel.now,
-            returned: None,
-            no_response: (!awaits_response).then_some(NoResponse::NotAwaited(None)),
-            has_timed_out: false,
-            is_scripted,
-        });
+        self.operations.push(operation);
         self.revision += 1;
-        Some((command, to))
+        Some((operation.command, to))
     }
 
     fn edit(&mut self, index: usize) -> &mut ClientOperation {
@@ -394,61 +535,43 @@ impl Client {
         self.operations.get_mut(index).expect("the request should be in the history")
     }
 
-    /// Records an attempt to reach node `to` and restarts the timeout. Returns the command to send.
-    fn start_attempt(
-        &mut self,
-        to: NodeId,
-        expects_response: bool,
-        kernel: &mut Kernel,
-    ) -> Command {
-        self.attempts.record(to);
-        let pending = self.restart_timeout(kernel);
-        pending.to = to;
-        pending.liveness_start = pending.liveness_start.or(expects_response.then_some(kernel.now));
-        pending.command
-    }
-
-    fn restart_timeout(&mut self, kernel: &mut Kernel) -> &mut PendingRequest {
-        let (tick, sequence) = (timeout_from_now(kernel), kernel.queue.next_sequence());
-        if kernel.setup.is_manual {
-            self.timeout.clear();
-        } else {
-            let event = PendingEvent::ClientTimeout(self.id);
-            self.timeout.schedule(tick, sequence, event, &mut kernel.queue);
-        }
-        let pending = self.pending.as_mut().expect("a timeout requires a pending request");
-        pending.deadline = (tick, sequence);
-        pending.timeout_start = kernel.now;
-        pending
-    }
-
-    /// Shortens the timeout if the network has become faster.
+    /// Shortens the timeouts if the network has become faster.
     pub(crate) fn on_network_change(&mut self, kernel: &mut Kernel) {
-        if self.pending.is_some_and(|pending| pending.deadline.0 > timeout_from_now(kernel)) {
-            self.restart_timeout(kernel);
+        let deadline = kernel.now.saturating_add(kernel.client_timeout());
+        for session in &mut self.sessions {
+            if session.pending.is_some_and(|pending| pending.deadline.0 > deadline) {
+                session.restart_timeout(kernel);
+            }
         }
     }
 
-    /// Suspends or restarts the timeout and the workload when manual delivery is switched on or
+    /// Suspends or restarts the timeouts and the workload when manual delivery is switched on or
     /// off.
     pub(crate) fn on_mode_change(&mut self, kernel: &mut Kernel) {
         self.is_workload_scheduled = false;
+        for session in self.sessions.iter_mut().filter(|session| session.pending.is_some()) {
+            session.restart_timeout(kernel);
+        }
         // If a request is pending, the next workload request is scheduled when it completes.
-        if self.pending.is_some() {
-            self.restart_timeout(kernel);
-        } else {
+        if self.own_request().is_none() {
             self.schedule_workload(kernel);
         }
     }
 
-    /// Returns true if the entry at the front of the queue is the pending request's timeout.
-    pub(crate) fn poll_timeout(&mut self, front: Entry, queue: &mut Queue) -> bool {
-        self.timeout.poll(front, self.pending.map(|pending| pending.deadline), queue)
+    /// Returns true if the entry at the front of the queue is the timeout of a session's request.
+    pub(crate) fn poll_timeout(
+        &mut self,
+        session: NodeId,
+        front: Entry,
+        queue: &mut Queue,
+    ) -> bool {
+        let session = self.session(session);
+        session.timeout.poll(front, session.pending.map(|pending| pending.deadline), queue)
     }
 
     /// Schedules the next random request, one workload interval after the previous request.
     pub(crate) fn schedule_workload(&mut self, kernel: &mut Kernel) {
-        let interval = if kernel.probe.is_some() { 0 } else { kernel.setup.workload };
+        let interval = if kernel.client_policy.has_workload() { kernel.setup.workload } else { 0 };
         let is_one_shot = kernel.setup.protocol.meta().service == Service::SingleDecision;
         let tick = match self.operations.last() {
             _ if interval == 0 || kernel.setup.is_manual || self.is_workload_scheduled => return,
@@ -469,14 +592,24 @@ impl Client {
     }
 }
 
-/// Returns the timeout deadline for a request that is sent now.
-fn timeout_from_now(kernel: &Kernel) -> Tick {
-    kernel.now.saturating_add(kernel.client_timeout())
-}
+impl QueuedRequest {
+    const fn automatic(operation: Operation, arrived: Option<Tick>) -> Self {
+        Self { target: RequestTarget::Leader, operation, is_scripted: false, arrived }
+    }
 
-/// The client timeout for a network with this maximum delay.
-const fn default_timeout(delay: Tick) -> Tick {
-    BASE_TIMEOUT.saturating_add(delay.saturating_mul(10))
+    /// The operation that the request becomes when it is first sent.
+    fn start(&self, id: RequestId, now: Tick) -> ClientOperation {
+        ClientOperation {
+            command: Command { id, operation: self.operation },
+            arrived: self.arrived.unwrap_or(now),
+            invoked: now,
+            returned: None,
+            newest_sibling: None,
+            no_response: None,
+            has_timed_out: false,
+            is_scripted: self.is_scripted,
+        }
+    }
 }
 
 /// Generates a random workload operation on one of `keys` keys. Most operations are writes, and the

@@ -8,10 +8,15 @@ use quorate_core::{Command, Operation, OperationResult, Outcome, Tick};
 pub struct ClientOperation {
     /// The command.
     pub command: Command,
+    /// The time from which its latency counts. During a probe, it may have waited for a session.
+    pub arrived: Tick,
     /// The time of the first attempt.
     pub invoked: Tick,
     /// The response time and outcome, or `None` if the outcome is unknown.
     pub returned: Option<(Tick, Outcome)>,
+    /// If a read returned several concurrent versions, the newest. The history has it in place of
+    /// the value in `returned`.
+    pub newest_sibling: Option<OperationResult>,
     /// The reason why the client will never receive a response, if there is one.
     pub no_response: Option<NoResponse>,
     /// True if any attempt has timed out.
@@ -36,12 +41,36 @@ impl ClientOperation {
         !matches!(self.command.operation, Operation::Get { .. })
     }
 
+    /// The response that the client received, as the history records it.
+    #[must_use]
+    pub const fn recorded_response(&self) -> Option<(Tick, Outcome)> {
+        match (self.returned, self.newest_sibling) {
+            (Some((time, _)), Some(newest)) => Some((time, Outcome::Done(newest))),
+            _ => self.returned,
+        }
+    }
+
+    /// True if the protocol rejected the request. A failed compare-and-set was executed.
+    #[must_use]
+    pub const fn is_refused(&self) -> bool {
+        matches!(self.returned, Some((_, Outcome::Rejected)))
+    }
+
+    /// The time at which the client received a response other than a refusal.
+    #[must_use]
+    pub const fn served_at(&self) -> Option<Tick> {
+        match self.returned {
+            Some((time, Outcome::Done(_))) => Some(time),
+            _ => None,
+        }
+    }
+
     /// The response that the client received, or that it would have been sent if it had waited.
     #[must_use]
     pub const fn response(&self) -> Option<(Tick, Outcome)> {
         match self.no_response {
             Some(NoResponse::NotAwaited(noted)) => noted,
-            _ => self.returned,
+            _ => self.recorded_response(),
         }
     }
 
@@ -65,7 +94,7 @@ impl ClientOperation {
     }
 
     /// True if this operation was acknowledged before `other` began. Within one tick, only the
-    /// operations of one client have a known order.
+    /// operations of one session have a known order.
     pub(super) fn precedes(&self, other: &Self) -> bool {
         let Some((time, _)) = self.acknowledgment() else { return false };
         let is_earlier_request = self.returned.is_some()

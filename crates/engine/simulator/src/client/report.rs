@@ -1,12 +1,13 @@
 //! What the clients of a run have experienced. The page, the CLI and the outcome only put it into
 //! words. A figure that cannot be known is `None`, and never zero.
 
-use quorate_core::{CompactSort, Tick};
+use quorate_core::{NodeId, Operation, Tick};
 
-use super::{ClientOperation, DivergedKey, LostClientWrite, StaleRead};
+use super::waits::{WaitSample, Waits, service_times};
+use super::{Client, DivergedKey, LostClientWrite, StaleRead};
 use crate::world::World;
 
-/// What the clients of a run have experienced. An operation lasts from its first attempt to its
+/// What the clients of a run have experienced. An operation lasts from its arrival to its
 /// response, including retries.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClientReport {
@@ -14,9 +15,9 @@ pub struct ClientReport {
     pub total: ClientFigures,
     /// The figures of each client.
     pub by_client: Vec<ClientFigures>,
-    /// The longest time for which every client that sends requests was waiting at once.
+    /// The shortest write stall of any client, counted until now, or 0 if no request timed out.
     pub outage: Option<Tick>,
-    /// True if any request has timed out. Otherwise, the outage is only overlapping latency.
+    /// True if any request has timed out.
     pub has_timeouts: bool,
     /// The stale reads, in the order of their responses.
     pub stale_reads: Vec<StaleRead>,
@@ -33,54 +34,51 @@ pub struct ClientReport {
 /// The figures of one client, or of all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientFigures {
-    /// The number of operations that have begun.
+    /// The number of operations that have arrived.
     pub operations: usize,
     /// The number of operations without a response. They may have taken effect.
     pub unknown: usize,
+    /// The number of operations that the protocol rejected.
+    pub refused: usize,
     /// The longest operation. One without a response counts until now, or until its client gave up.
     pub longest_wait: Option<Tick>,
-    /// The number of successful reads.
-    pub reads: usize,
+    /// The number of reads that returned a value.
+    pub successful_reads: usize,
     /// The number of those that were stale.
     pub stale_reads: Option<usize>,
-    /// The latency of the writes that received a response.
-    pub write_latency: Option<Latency>,
-    /// The same for reads.
-    pub read_latency: Option<Latency>,
+    /// The waits for writes.
+    pub writes: Waits,
+    /// The waits for reads.
+    pub reads: Waits,
 }
 
-/// There is no percentile, because runs are short, and the slots that a busy client skips would
-/// flatter it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Latency {
-    /// The median, or the lower of the two middle values.
-    pub median: Tick,
-    /// The maximum.
-    pub max: Tick,
+/// Counts the requests of some clients.
+#[derive(Default)]
+struct Tally {
+    operations: usize,
+    unknown: usize,
+    refused: usize,
+    longest_wait: Option<Tick>,
+    successful_reads: usize,
+    writes: WaitSample,
+    reads: WaitSample,
 }
 
-impl ClientFigures {
-    /// `stale_reads` is `None` if the protocol's reads cannot be judged.
-    fn new(operations: &[&ClientOperation], stale_reads: Option<usize>, now: Tick) -> Self {
-        let latency = |is_write| {
-            let of_kind = operations.iter().filter(|it| it.is_write() == is_write);
-            let mut times =
-                Vec::from_iter(of_kind.filter_map(|it| Some(it.returned?.0 - it.invoked)));
-            times.compact_sort_by(Ord::cmp);
-            let max = *times.last()?;
-            Some(Latency { median: times[(times.len() - 1) / 2], max })
-        };
-        let waits = operations.iter().filter_map(|it| Some(it.waited_until(now)? - it.invoked));
-        let reads =
-            operations.iter().filter(|it| !it.is_write() && it.acknowledgment().is_some()).count();
-        Self {
-            operations: operations.len(),
-            unknown: operations.iter().filter(|it| it.response().is_none()).count(),
-            longest_wait: waits.max(),
-            reads,
-            stale_reads: stale_reads.filter(|_| reads > 0),
-            write_latency: latency(true),
-            read_latency: latency(false),
+impl Tally {
+    fn add(&mut self, client: &Client, world: &World) {
+        let requests = client.requests();
+        for (request, service) in requests.iter().zip(service_times(&requests)) {
+            self.operations += 1;
+            self.unknown += usize::from(request.response().is_none());
+            self.refused += usize::from(request.is_refused());
+            self.successful_reads +=
+                usize::from(!request.is_write() && request.acknowledgment().is_some());
+
+            // A client that expects no response has not waited for one.
+            let Some(until) = request.waited_until(world.now()) else { continue };
+            self.longest_wait = self.longest_wait.max(Some(until - request.arrived));
+            let waits = if request.is_write() { &mut self.writes } else { &mut self.reads };
+            waits.add(request, service, world.now(), world.client_timeout());
         }
     }
 }
@@ -90,27 +88,31 @@ impl World {
     #[must_use]
     pub fn client_report(&self) -> ClientReport {
         let history = self.history_by_key();
-        let stale_reads = history.as_ref().map_or(Vec::new(), |it| it.stale_reads.clone());
-        let figures = |operations: &[&ClientOperation], stale_reads: usize| {
-            ClientFigures::new(operations, history.as_ref().and(Some(stale_reads)), self.now())
-        };
-        let by_client = self.clients.iter().map(|client| {
-            let stale = stale_reads.iter().filter(|it| it.read.command.id.client == client.id);
-            figures(&Vec::from_iter(client.operations.iter()), stale.count())
-        });
-        let all = Vec::from_iter(self.clients.iter().flat_map(|client| client.operations.iter()));
+        let stale_reads = history.as_ref().map_or_default(|history| history.stale_reads.clone());
         let damage = history.as_ref().and_then(|history| self.damage(history));
-        let (lost_writes, diverged_keys) =
+        let (mut lost_writes, diverged_keys) =
             damage.map(|it| (it.lost_writes, it.diverged_keys)).unzip();
 
         // The history checker does not see the responses that were only noted before a probe.
-        let (linearizable, _) = self.linearizability();
-        let linearizable = linearizable.map(|verdict| verdict && stale_reads.is_empty());
+        let linearizable =
+            if stale_reads.is_empty() { self.linearizability().0 } else { Some(false) };
+
+        // A write that builds on a value can lose another without leaving an older value behind.
+        let operations = || self.clients.iter().flat_map(|client| client.operations.iter());
+        let has_updates = operations().any(|operation| {
+            matches!(operation.command.operation, Operation::Add { .. } | Operation::Cas { .. })
+        });
+        if has_updates && linearizable != Some(true) {
+            lost_writes.take_if(|lost| lost.is_empty());
+        }
+
+        let clients = Vec::from_iter(self.clients.iter().map(|client| client.id));
+        let has_timeouts = operations().any(|operation| operation.has_timed_out);
         ClientReport {
-            total: figures(&all, stale_reads.len()),
-            by_client: by_client.collect(),
-            outage: self.outage(),
-            has_timeouts: all.iter().any(|operation| operation.has_timed_out),
+            total: self.client_figures(&clients),
+            by_client: clients.iter().map(|client| self.client_figures(&[*client])).collect(),
+            outage: self.outage(has_timeouts),
+            has_timeouts,
             stale_reads,
             lost_writes,
             diverged_keys,
@@ -119,33 +121,39 @@ impl World {
         }
     }
 
-    /// A response ends an outage, even if its client sends the next request at once.
-    fn outage(&self) -> Option<Tick> {
-        let mut changes = Vec::new();
-        let mut senders = 0;
-        for client in &self.clients {
-            let earlier = changes.len();
-            for operation in client.operations.iter() {
-                if let Some(end) = operation.waited_until(self.now()) {
-                    changes.extend([(operation.invoked, true), (end, false)]);
-                }
-            }
-            senders += usize::from(changes.len() > earlier);
+    /// The figures of these clients together.
+    #[must_use]
+    pub fn client_figures(&self, clients: &[NodeId]) -> ClientFigures {
+        let mut tally = Tally::default();
+        for client in clients.iter().filter_map(|id| self.client(*id)) {
+            tally.add(client, self);
         }
-        // The sort is stable, so each client's changes still alternate.
-        changes.compact_sort_by_key(|(time, _)| *time);
-        let (mut waiting, mut since, mut longest) = (0, 0, 0);
-        for (time, begins) in changes {
-            if begins {
-                waiting += 1;
-                since = time;
-            } else {
-                if waiting == senders {
-                    longest = longest.max(time - since);
-                }
-                waiting -= 1;
-            }
+        let stale_reads =
+            self.history_by_key().filter(|_| tally.successful_reads > 0).map(|history| {
+                let readers =
+                    history.stale_reads.iter().map(|stale| stale.read.command.id.client.owner());
+                readers.filter(|reader| clients.contains(reader)).count()
+            });
+        ClientFigures {
+            operations: tally.operations,
+            unknown: tally.unknown,
+            refused: tally.refused,
+            longest_wait: tally.longest_wait,
+            successful_reads: tally.successful_reads,
+            stale_reads,
+            writes: tally.writes.finish(self.client_timeout()),
+            reads: tally.reads.finish(self.client_timeout()),
         }
-        (senders > 0).then_some(longest)
+    }
+
+    /// Returns `None` if no client has waited for a write.
+    fn outage(&self, has_timeouts: bool) -> Option<Tick> {
+        let stalls = self.clients.iter().filter_map(|client| {
+            let mut tally = Tally::default();
+            tally.add(client, self);
+            tally.writes.stall_so_far()
+        });
+        let shortest = stalls.min()?;
+        Some(if has_timeouts { shortest } else { 0 })
     }
 }

@@ -5,8 +5,8 @@ use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
 use quorate_core::{
-    AnyMessage, Command, CompactSort, Context, Digest, Meta, Outcome, RequestId, StableHash, Tick,
-    Unhashed,
+    AnyMessage, Command, CompactSort, Context, Digest, Meta, OperationResult, Outcome, RequestId,
+    StableHash, Tick, Unhashed,
 };
 
 use crate::action::MessageId;
@@ -51,6 +51,8 @@ pub struct Reply {
     pub outcome: Outcome,
     /// The session context for the client's next request.
     pub context: Context,
+    /// See [`ClientOperation::newest_sibling`](crate::ClientOperation::newest_sibling).
+    pub(crate) newest_sibling: Unhashed<Option<OperationResult>>,
 }
 
 impl Packet {
@@ -63,7 +65,7 @@ impl Packet {
     /// Creates a response packet.
     #[must_use]
     pub fn reply(request: RequestId, outcome: Outcome, context: Context) -> Self {
-        Self::Reply(Rc::new(Reply { request, outcome, context }))
+        Self::Reply(Rc::new(Reply { request, outcome, context, newest_sibling: Unhashed(None) }))
     }
 
     /// The ID of the packet's kind: `request`, `reply`, or an ID from [`Meta::message_kinds`].
@@ -112,10 +114,10 @@ pub struct InFlightMessage {
     pub sent_at: Tick,
     /// The scheduled arrival time, or `Tick::MAX` if the message is held for manual delivery.
     pub arrives_at: Tick,
-    /// True if a partition holds the message on a TCP connection. No arrival is scheduled, and
+    /// True if a stalled TCP connection holds the message. No arrival is scheduled, and
     /// `arrives_at` is only the earliest time at which the message can arrive.
     pub is_held: bool,
-    /// The time at which a partition last released the message, or else the send time.
+    /// The time at which a stall last released the message, or else the send time.
     pub departed_at: Tick,
     /// The reason why the message will be lost, if any.
     pub loss: Option<LossReason>,

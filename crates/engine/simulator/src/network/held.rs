@@ -1,19 +1,24 @@
-//! Partitions over the `tcp` transport.
+//! Partitions and heavy loss over the `tcp` transport.
 //!
 //! TCP retransmits dropped packets and reports nothing, so a cut link only *stalls* a connection.
 //! A cut in one direction stalls both, because acknowledgments travel the other way. The messages
 //! are held, and arrive in order after the link heals.
 //!
+//! A message that is lost several times in a row stalls its connection too. TCP then starts over
+//! with that message, at the loss rate of that time, until it gets through.
+//!
 //! If one end closes a stalled connection or crashes, the held messages are lost. The other end is
 //! then *half-open*: its messages are lost too, but it is not notified until the link heals.
 
-use quorate_core::{CompactSort, NodeId, SortedMap, SortedSet, Transport};
+use quorate_core::{CompactSort, NodeId, SortedMap, SortedSet, Tick, Transport};
 
 use super::NetworkState;
+use super::link::ATTEMPTS;
 use super::stream::{is_listening, is_stream, key};
 use crate::action::MessageId;
 use crate::kernel::Kernel;
 use crate::nodes::Nodes;
+use crate::queue::PendingEvent;
 
 /// The maximum number of messages that a stalled connection holds. One more send makes the sender's
 /// end time out, which bounds memory if the protocol never closes the connection.
@@ -26,6 +31,15 @@ pub(super) struct Held {
     messages: SortedMap<(NodeId, NodeId), Vec<u32>>,
     /// The half-open ends, as (node to notify, peer).
     half_open: SortedSet<(NodeId, NodeId)>,
+    /// The connections that loss has stalled.
+    backoffs: SortedMap<(NodeId, NodeId), Backoff>,
+}
+
+/// A message that TCP could not get through, and the time at which it tries again.
+#[derive(Clone, Copy, Debug)]
+struct Backoff {
+    message: MessageId,
+    until: Tick,
 }
 
 impl Held {
@@ -45,9 +59,49 @@ pub(super) fn is_tcp(one: NodeId, other: NodeId, kernel: &Kernel) -> bool {
 }
 
 impl NetworkState {
-    /// True if a partition holds the messages between two participants.
+    /// True if a partition or repeated loss holds the messages between two participants.
     pub(super) fn is_stalled(&self, one: NodeId, other: NodeId, kernel: &Kernel) -> bool {
-        is_tcp(one, other, kernel) && !self.links.are_connected(one, other)
+        is_tcp(one, other, kernel)
+            && (!self.links.are_connected(one, other)
+                || self.held.backoffs.contains_key(&key(one, other)))
+    }
+
+    /// Stalls the connection of a message whose attempts were all lost, unless it is stalled.
+    pub(super) fn back_off(&mut self, message: MessageId, kernel: &mut Kernel) {
+        let MessageId { from, to, .. } = message;
+        if self.is_stalled(from, to, kernel) {
+            return;
+        }
+        let backoff = self.links.backoff(message, ATTEMPTS, &kernel.setup.network);
+        let until = kernel.now.saturating_add(backoff);
+        self.held.backoffs.insert(key(from, to), Backoff { message, until });
+        kernel.queue.push(until, PendingEvent::Retransmit(from, to));
+    }
+
+    /// Starts over with the message that has stalled a connection. If an end has closed the
+    /// connection meanwhile, the message stands for the notification.
+    pub(crate) fn retransmit(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        nodes: &Nodes,
+        kernel: &mut Kernel,
+    ) {
+        let Some(Backoff { message, .. }) = self.held.backoffs.remove(&key(from, to)) else {
+            return;
+        };
+        if is_tcp(from, to, kernel)
+            && self.links.count_losses(message, kernel.now, kernel) == ATTEMPTS
+        {
+            self.back_off(message, kernel);
+        } else {
+            self.end_stalls(nodes, kernel);
+        }
+    }
+
+    /// The times at which the connections that loss has stalled try again.
+    pub(crate) fn retransmission_times(&self) -> impl Iterator<Item = Tick> + '_ {
+        self.held.backoffs.values().map(|backoff| backoff.until)
     }
 
     /// Holds a message that was just sent, and closes the connection if it holds too many.
@@ -87,8 +141,8 @@ impl NetworkState {
         }
     }
 
-    /// Holds and releases messages after an action that may have changed a link or the transport.
-    pub(crate) fn update_held(&mut self, nodes: &Nodes, kernel: &mut Kernel) {
+    /// Releases the notifications and messages of each connection that is no longer stalled.
+    fn end_stalls(&mut self, nodes: &Nodes, kernel: &mut Kernel) {
         for (node, peer) in self.held.half_open.iter().copied().collect::<Vec<_>>() {
             if !self.is_stalled(node, peer, kernel) {
                 self.reset_half_open(node, peer, nodes, kernel);
@@ -99,11 +153,17 @@ impl NetworkState {
                 self.release(one, other, nodes, kernel);
             }
         }
+    }
+
+    /// Holds and releases messages after an action that may have changed a link or the transport.
+    pub(crate) fn update_held(&mut self, nodes: &Nodes, kernel: &mut Kernel) {
+        self.end_stalls(nodes, kernel);
         if kernel.setup.network.transport == Transport::Tcp && self.links.any_cut() {
             // A message whose arrival time has passed is already buffered at a paused receiver.
             let stalled = self.in_flight.oldest_first(&|it| {
                 let is_traveling = it.loss.is_none() && !it.is_held && it.arrives_at >= kernel.now;
-                is_traveling && self.is_stalled(it.id.from, it.id.to, kernel)
+                let MessageId { from, to, .. } = it.id;
+                is_traveling && is_tcp(from, to, kernel) && !self.links.are_connected(from, to)
             });
             for slot in stalled {
                 if !self.expedited.contains(&slot) {
@@ -134,6 +194,10 @@ impl NetworkState {
         let mut slots = self.held.messages.remove(&key(one, other)).unwrap_or_default();
         slots.compact_sort_by_key(|slot| self.in_flight[*slot].id);
         for slot in slots {
+            if self.is_stalled(one, other, kernel) {
+                self.hold(slot);
+                continue;
+            }
             let flight = &mut self.in_flight[slot];
             flight.is_held = false;
             flight.departed_at = kernel.now;
@@ -143,8 +207,14 @@ impl NetworkState {
             }
             // A delay that an action or a rule added to the message still applies.
             self.links.enforce_fifo(flight.id.from, flight.id.to, flight.arrives_at);
-            let arrives_at = self.links.plan_arrival(flight.id, kernel);
-            self.reschedule(slot, arrives_at, &mut kernel.queue);
+            let id = flight.id;
+            let plan = self.links.plan_again(id, kernel);
+            if plan.stalls {
+                self.back_off(id, kernel);
+                self.hold(slot);
+            } else {
+                self.reschedule(slot, plan.arrives_at, &mut kernel.queue);
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ use quorate_core::{NodeId, Ratio, SortedMap, SortedSet, Tick};
 
 use super::flight::NEVER;
 use super::partition::Partitions;
-use super::{is_ordered, retransmits};
+use super::{is_client_link, is_ordered, retransmits};
 use crate::action::{Group, MessageId};
 use crate::kernel::Kernel;
 use crate::record::LossReason;
@@ -18,10 +18,10 @@ use crate::shared_items::SharedItems;
 /// The maximum delay multiplier for tail latency.
 const TAIL_FACTOR: Tick = 10;
 
-/// The time after which TCP resends a lost message. It doubles with each further loss.
-const RETRANSMISSION_TIMEOUT: Tick = 200 * MILLISECOND;
-/// The number of consecutive losses of one message at which TCP gives up.
-const LOSSES_MAX: u64 = 6;
+/// The shortest time after which TCP resends a lost message.
+const RETRANSMISSION_TIMEOUT_MIN: Tick = 10 * MILLISECOND;
+/// The number of times that TCP sends a message before it starts over, or a client gives up.
+pub(super) const ATTEMPTS: u64 = 3;
 
 /// The maximum number of links to cut individually. Larger cuts use [`Partitions`].
 const SINGLE_CUTS_MAX: usize = 4_096;
@@ -83,6 +83,8 @@ pub(crate) struct DeliveryPlan {
     pub(crate) loss: Option<LossReason>,
     /// The arrival time of the duplicate, if there is one.
     pub(crate) copy_arrives_at: Option<Tick>,
+    /// True if TCP loses all of its [`ATTEMPTS`], so that the connection stalls.
+    pub(crate) stalls: bool,
 }
 
 impl Links {
@@ -272,21 +274,28 @@ impl Links {
     /// messages ahead until it passes through [`Self::keep_order`].
     ///
     /// For a broadcast on a shared medium, `broadcast` is the sequence number of the broadcast. The
-    /// delay is derived from that number, so all recipients see the same delay.
+    /// delay is derived from that number, so all recipients see the same delay. `round` is 0 unless
+    /// the message is sent again, and selects the draws for its losses.
     pub(crate) fn plan_delivery(
         &mut self,
         id: MessageId,
         broadcast: Option<u32>,
+        round: u64,
         kernel: &Kernel,
     ) -> DeliveryPlan {
         let MessageId { from, to, number, .. } = id;
         let (random, network, now) = (&kernel.random, &kernel.setup.network, kernel.now);
         if from == to {
-            return DeliveryPlan { arrives_at: now, loss: None, copy_arrives_at: None };
+            return DeliveryPlan {
+                arrives_at: now,
+                loss: None,
+                copy_arrives_at: None,
+                stalls: false,
+            };
         }
         if kernel.setup.is_manual {
             let loss = self.is_cut(from, to).then_some(LossReason::Cut);
-            return DeliveryPlan { arrives_at: NEVER, loss, copy_arrives_at: None };
+            return DeliveryPlan { arrives_at: NEVER, loss, copy_arrives_at: None, stalls: false };
         }
         let key = u64::from(number);
         let occurs = |probability: Ratio, purpose, key| {
@@ -306,19 +315,23 @@ impl Links {
         }
         let retransmits = retransmits(id, kernel);
         let reliable = network.transport.is_stream() || retransmits;
-        let rate = self.loss(from, to).unwrap_or(network.loss);
-        let is_lost = |attempt: &u64| occurs(rate, Purpose::Loss, attempt << 32 | key);
+        let mut stalls = false;
         let loss = if self.is_cut(from, to) {
             Some(LossReason::Cut)
-        } else if retransmits {
-            let losses = (0..LOSSES_MAX).take_while(is_lost).count() as u64;
-            if losses < LOSSES_MAX {
-                arrives_at =
-                    arrives_at.saturating_add(RETRANSMISSION_TIMEOUT * ((1 << losses) - 1));
-            }
-            (losses == LOSSES_MAX).then_some(LossReason::Network)
         } else {
-            (!reliable && is_lost(&0)).then_some(LossReason::Network)
+            match self.count_losses(id, round, kernel) {
+                0 => None,
+                _ if !retransmits => (!reliable).then_some(LossReason::Network),
+                ATTEMPTS if is_client_link(id) => Some(LossReason::Network),
+                ATTEMPTS => {
+                    stalls = true;
+                    None
+                }
+                losses => {
+                    arrives_at = arrives_at.saturating_add(self.backoff(id, losses, network));
+                    None
+                }
+            }
         };
         let may_duplicate = loss.is_none() && !reliable;
         let is_duplicated =
@@ -327,7 +340,26 @@ impl Links {
             let draw = random.draw_for_link(Purpose::Duplicate, from, to, 2 * key + 1);
             now.saturating_add(between(draw, min, max)).max(arrives_at)
         });
-        DeliveryPlan { arrives_at, loss, copy_arrives_at }
+        DeliveryPlan { arrives_at, loss, copy_arrives_at, stalls }
+    }
+
+    /// The number of times in a row that the link would lose a message, up to [`ATTEMPTS`].
+    pub(super) fn count_losses(&self, id: MessageId, round: u64, kernel: &Kernel) -> u64 {
+        let rate = self.loss(id.from, id.to).unwrap_or(kernel.setup.network.loss);
+        let is_lost = |attempt: &u64| {
+            let key =
+                round.wrapping_mul(ATTEMPTS).wrapping_add(*attempt) << 32 | u64::from(id.number);
+            rate.sample(kernel.random.draw_for_link(Purpose::Loss, id.from, id.to, key))
+        };
+        if rate.numerator == 0 { 0 } else { (0..ATTEMPTS).take_while(is_lost).count() as u64 }
+    }
+
+    /// The time that TCP spends on this many consecutive losses. It notices the first after two
+    /// round trips, as it does when later segments arrive, and then doubles its timeout.
+    pub(super) fn backoff(&self, id: MessageId, losses: u64, network: &Network) -> Tick {
+        let (_, delay) = self.delay(id.from, id.to).unwrap_or(network.delay);
+        let timeout = delay.saturating_mul(4).max(RETRANSMISSION_TIMEOUT_MIN);
+        timeout.saturating_mul((1 << losses) - 1)
     }
 
     /// On an ordered link, makes a message wait for those ahead of it. Its duplicate arrives with
@@ -339,11 +371,11 @@ impl Links {
         }
     }
 
-    /// Returns the arrival time of a message that is in flight, as if it were sent now.
-    pub(crate) fn plan_arrival(&mut self, id: MessageId, kernel: &Kernel) -> Tick {
-        let mut plan = self.plan_delivery(id, None, kernel);
+    /// Plans a message that is in flight, as if it were sent now.
+    pub(crate) fn plan_again(&mut self, id: MessageId, kernel: &Kernel) -> DeliveryPlan {
+        let mut plan = self.plan_delivery(id, None, kernel.now, kernel);
         self.keep_order(id, &mut plan, kernel);
-        plan.arrives_at
+        plan
     }
 
     /// Returns the row index of a node or client. Nodes come first.

@@ -63,14 +63,14 @@ impl NetworkState {
     ) {
         let id = self.links.next_message_id(from, to);
         self.messages_sent += u64::from(from != to && !from.is_client() && !to.is_client());
-        let mut plan = self.links.plan_delivery(id, broadcast, kernel);
+        let mut plan = self.links.plan_delivery(id, broadcast, 0, kernel);
         if stream::is_stream(from, to, kernel) && !self.connect(from, to, nodes, kernel) {
             plan.loss = Some(LossReason::Disconnected);
         } else if held::is_tcp(from, to, kernel) {
-            // A cut only holds the message, but a connection cannot skip one that TCP has given up.
-            plan.loss = plan.loss.filter(|reason| *reason == LossReason::Network);
-            if plan.loss.is_some() {
-                self.break_stream(from, to, kernel);
+            // A cut only holds the message.
+            plan.loss = None;
+            if plan.stalls {
+                self.back_off(id, kernel);
             }
         }
         if !self.rules.active().is_empty() {
@@ -209,7 +209,7 @@ impl NetworkState {
     /// Schedules every message that is waiting for manual delivery, as if it were sent now.
     pub(crate) fn release_waiting(&mut self, kernel: &mut Kernel) {
         for slot in self.in_flight.oldest_first(&InFlightMessage::is_waiting) {
-            let arrives_at = self.links.plan_arrival(self.in_flight[slot].id, kernel);
+            let arrives_at = self.links.plan_again(self.in_flight[slot].id, kernel).arrives_at;
             self.reschedule(slot, arrives_at, &mut kernel.queue);
         }
     }
@@ -337,16 +337,21 @@ impl NetworkState {
     }
 }
 
-/// True if a message travels on a link that delivers in order.
-fn is_ordered(id: MessageId, kernel: &Kernel) -> bool {
-    id.from != id.to && (kernel.setup.network.is_ordered() || retransmits(id, kernel))
+const fn is_client_link(id: MessageId) -> bool {
+    id.from.is_client() || id.to.is_client()
 }
 
-/// True if a message travels over TCP, which turns loss into delay. After a probe, every client
-/// uses TCP, so that protocols differ only in their own transport.
+/// True if a message travels on a link that delivers in order. Each session of a client has its own
+/// connection, so a link that carries many keeps no order between them.
+fn is_ordered(id: MessageId, kernel: &Kernel) -> bool {
+    let has_sessions = is_client_link(id) && kernel.client_policy.has_own_transport();
+    id.from != id.to && kernel.setup.network.is_ordered() && !has_sessions
+}
+
+/// True if a message travels over TCP, which turns loss into delay.
 fn retransmits(id: MessageId, kernel: &Kernel) -> bool {
-    let is_client_link = id.from.is_client() || id.to.is_client();
-    kernel.setup.network.transport == Transport::Tcp || is_client_link && kernel.probe.is_some()
+    kernel.setup.network.transport == Transport::Tcp
+        || is_client_link(id) && kernel.client_policy.has_own_transport()
 }
 
 /// Returns the arrival time of a duplicate that an action or a rule creates. It takes twice as long

@@ -15,7 +15,7 @@ quorate_core::settings! {
         Parameter::choice("exchange", phrase!("Reconciliation method"), Exchange::CHOICES, 1);
     /// The length of a cycle.
     period: Tick =
-        Parameter::milliseconds("period", phrase!("Cycle length"), 10..=10_000, 200).fixed();
+        Parameter::milliseconds("period", phrase!("Cycle length"), 10..=10_000, 200).fixed().following_delay();
     /// Whether cycles are synchronous.
     timing: Timing = Parameter::choice("timing", phrase!("Timing"), Timing::CHOICES, 0);
     /// The number of cycles between exchanges when anti-entropy runs as a backup for direct mail or
@@ -30,11 +30,11 @@ quorate_core::settings! {
         Parameter::count("queue", phrase!("Queue capacity per recipient"), 1..=64, 4);
     /// The mail retransmission interval.
     retry_interval: Tick =
-        Parameter::milliseconds("retry", phrase!("Retransmission interval"), 10..=60_000, 500);
+        Parameter::milliseconds("retry", phrase!("Retransmission interval"), 10..=60_000, 500).following_delay();
     /// The maximum age of an update on the recent update list.
     recent_window: Tick =
         Parameter::milliseconds("window", phrase!("Recent update window"), 10..=600_000, 4_000)
-            .fixed();
+            .fixed().following_delay();
     /// The time for which a death certificate stays active.
     active_period: Tick =
         Parameter::milliseconds(
@@ -42,7 +42,7 @@ quorate_core::settings! {
             phrase!("Death certificate active period"),
             10..=3_600_000,
             30_000,
-        ).fixed();
+        ).fixed().following_delay();
     /// The time for which retention sites keep a certificate after it becomes dormant.
     dormant_period: Tick =
         Parameter::milliseconds(
@@ -50,7 +50,7 @@ quorate_core::settings! {
             phrase!("Death certificate dormant period"),
             0..=36_000_000,
             300_000,
-        ).fixed();
+        ).fixed().following_delay();
     /// The number of retention sites per certificate.
     retention_sites: usize = Parameter::count(
         "retention",

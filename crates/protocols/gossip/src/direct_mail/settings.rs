@@ -9,7 +9,7 @@ quorate_core::settings! {
     /// The retransmission interval.
     retry_interval: Tick =
         Parameter::milliseconds("retry", phrase!("Retransmission interval"), 10..=60_000, 500)
-            .fixed();
+            .fixed().following_delay();
     /// The number of sites missing from each membership list.
     unlisted: usize =
         Parameter::count("unlisted", phrase!("Nodes missing from each membership list"), 0..=16, 0);

@@ -3,8 +3,9 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::status::ProtocolStatus;
 use quorate_core::{
-    AdminCommand, Argument, Cluster, Command, Cx, DiskNotation, HoldingVisitor, Linearizable, Meta,
-    NodeId, Parameters, Phrase, Property, Protocol, Text, Tick, phrase, text,
+    AdminCommand, Argument, Cluster, Command, Cx, DiskNotation, HeadStart, HoldingVisitor,
+    Linearizable, Meta, NodeId, Parameters, Phrase, Property, Protocol, Text, Tick, TimerKind,
+    phrase, text,
 };
 
 use super::checks::monitor::Monitor;
@@ -40,6 +41,10 @@ impl Protocol for MultiPaxos {
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         let (promises, accepts) = QuorumSizes::new(cluster.parameters).sizes(cluster.len());
         connected.len() >= promises.max(accepts)
+    }
+
+    fn head_start(_: NodeId, _: &Parameters, _: usize) -> Option<HeadStart> {
+        Some(HeadStart::Timer(Timer::Election.code()))
     }
 
     fn main_timeout(parameters: &Parameters, _: usize) -> Option<Text> {

@@ -462,6 +462,7 @@ fn placeholder_event(world: &World) -> Event {
         delivered: Vec::new(),
         rejection: None,
         violations: Vec::new(),
+        before: None,
         after: None,
         availability: None,
     }

@@ -101,6 +101,7 @@ impl ActionKind {
             | Action::SetNetwork(_)
             | Action::Choose { .. }
             | Action::Site { .. }
+            | Action::Leader(_)
             | Action::LoopMarker => Self::Set,
             Action::SetBug(..) | Action::SetNodeBug { .. } => Self::Bug,
         }
@@ -152,7 +153,7 @@ impl Limits {
     #[must_use]
     pub fn allows(&self, action: &Action) -> bool {
         // A probe is many requests, and changes the clients' rules on which a goal may depend.
-        if matches!(action, Action::Probe(_) | Action::Site { .. }) {
+        if matches!(action, Action::Probe(_) | Action::Site { .. } | Action::Leader(_)) {
             return false;
         }
         // In a message pattern, an empty group matches every node.

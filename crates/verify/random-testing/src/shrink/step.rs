@@ -316,6 +316,7 @@ fn targets_mut(action: &mut Action) -> [Targets<'_>; 2] {
         | Action::Pause(nodes)
         | Action::Isolate(nodes)
         | Action::Site { members: nodes, .. }
+        | Action::Leader(Some(nodes))
         | Action::SetNodeParameter { nodes, .. }
         | Action::SetNodeBug { nodes, .. }
         | Action::Resume(nodes) => [Targets::Several(nodes), Targets::Empty],
@@ -350,6 +351,7 @@ fn targets_mut(action: &mut Action) -> [Targets<'_>; 2] {
         // The caller handles the groups of a partition, because there can be any number of them.
         Action::Partition(_)
         | Action::ByRole(..)
+        | Action::Leader(None)
         | Action::Probe(_)
         | Action::SetManual(_)
         | Action::HealAll

@@ -138,7 +138,7 @@ pub(super) fn arrival_text(sim: &SimulatorContext, flight: &InFlightMessage) -> 
     let remaining = flight.arrives_at.saturating_sub(sim.now.clock);
     let text = match (flight.loss.is_some(), remaining) {
         (true, _) => text!("will be dropped"),
-        _ if flight.is_held => text!("held by a partition"),
+        _ if flight.is_held => text!("held by a stalled connection"),
         _ if flight.is_waiting() => text!("waiting for delivery"),
         (false, 0) => text!("arrives now"),
         (false, remaining) => {

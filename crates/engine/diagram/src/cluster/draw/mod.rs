@@ -16,6 +16,7 @@ mod pill;
 mod tally;
 mod wall;
 
+pub use self::participant::CROWN;
 pub use cluster::ClusterDrawing;
 pub(crate) use grid::grid;
 pub use highlights::{Highlights, Selection};

@@ -32,7 +32,7 @@ const CLEAR_RADIUS: f64 = 0.82;
 /// The minimum distance from a node's status label to its outline.
 const HEADLINE_MARGIN: f64 = 1.0;
 /// Icon paths, centered on the origin and sized for a node of radius [`ICON_RADIUS`].
-const CROWN: &str = "M-7 5L-9-4L-4 0L0-7L4 0L9-4L7 5Z";
+pub const CROWN: &str = "M-7 5L-9-4L-4 0L0-7L4 0L9-4L7 5Z";
 const CROSS: &str = "M-4-4L4 4M4-4L-4 4";
 const PAUSE: &str = "M-3-4V4M3-4V4";
 const PROMPT: &str = "M-13-11L-6-5L-13 1M-2 3H8";

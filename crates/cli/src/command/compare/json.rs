@@ -1,0 +1,146 @@
+//! The JSON form of a comparison. Times are in microseconds, and an unknown figure is `null`.
+
+use quorate_comparison::{Figure, Table, Value};
+use quorate_core::{Consistency, NodeId, Tick, Unit};
+use quorate_scenario::{end_time, transport_name};
+use quorate_simulator::Setup;
+use serde::{Serialize, Serializer};
+
+use crate::command::run::ByProperty;
+use crate::search::report::is_false;
+use crate::verdict::clients::Clients;
+
+#[derive(Serialize)]
+pub(super) struct Report {
+    seed: u64,
+    seeds: u64,
+    time: Tick,
+    rows: Vec<RowReport>,
+}
+
+#[derive(Serialize)]
+struct RowReport {
+    protocol: &'static str,
+    name: String,
+    link: Option<String>,
+    promise: Option<&'static str>,
+    transport: String,
+    /// In milliseconds, as in a script.
+    timeouts: ByProperty<u32>,
+    /// `None` if the timeouts do not suit the network.
+    timeout_factor: Option<u32>,
+    client_timeout: Tick,
+    leader: Option<String>,
+    faults: Vec<FaultReport>,
+    violations: Vec<&'static str>,
+    figures: ByProperty<Option<Reading>>,
+    #[serde(serialize_with = "by_name")]
+    sites: Vec<(String, ByProperty<Option<Reading>>)>,
+    /// Only a run with costs has one.
+    bottleneck: Option<()>,
+    clients: Clients,
+    leaderless: Option<Reading>,
+    spread: ByProperty<Option<RangeReport>>,
+    #[serde(skip_serializing_if = "is_false")]
+    unfinished: bool,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct FaultReport {
+    time: Tick,
+    action: String,
+    nodes: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct RangeReport {
+    min: Reading,
+    median: Reading,
+    max: Reading,
+}
+
+/// A value of a figure: a number, or `"never"`.
+struct Reading(Figure, Value);
+
+impl Serialize for Reading {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match *self {
+            Self(_, Value::Never) => serializer.serialize_str("never"),
+            Self(figure, Value::Number(tenths)) if figure.has_decimal() => {
+                serializer.serialize_f64(tenths as f64 / 10.0)
+            }
+            Self(_, Value::Number(number)) => serializer.serialize_u64(number),
+        }
+    }
+}
+
+fn by_name<S: Serializer, T: Serialize>(
+    entries: &[(String, T)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(entries.iter().map(|(name, value)| (name, value)))
+}
+
+pub(super) fn report(table: &Table<'_>) -> Report {
+    let scenario = table.comparison.scenario();
+    Report {
+        seed: scenario.setup.seed,
+        seeds: table.spreads.iter().map(|spread| spread.seeds).min().unwrap_or(1),
+        time: end_time(scenario).tick,
+        rows: (0..table.results.len()).map(|index| row_report(table, index)).collect(),
+    }
+}
+
+fn row_report(table: &Table<'_>, index: usize) -> RowReport {
+    let row = &table.comparison.rows[index];
+    let result = &table.results[index];
+    let Setup { protocol, parameters, network, .. } = &row.scenario.setup;
+    let timeouts = protocol.meta().parameters.iter().enumerate();
+    let timeouts = timeouts.filter(|(_, parameter)| parameter.unit == Unit::Milliseconds);
+    let faults = result.faults.iter().map(|fault| FaultReport {
+        time: fault.time,
+        action: fault.action.clone(),
+        nodes: fault.nodes.iter().map(NodeId::to_string).collect(),
+    });
+
+    let reading = |figure: Figure, region| Some(Reading(figure, figure.value(result, region)?));
+    let readings = |figures: &[Figure], region| {
+        ByProperty(figures.iter().map(|figure| (figure.id(), reading(*figure, region))).collect())
+    };
+    let sites = row.regions().into_iter().enumerate().filter(|(_, region)| region.is_site);
+    let ranges = Figure::ALL.into_iter().chain(Figure::SECONDARY).map(|figure| {
+        let range = table.spreads[index].range(figure, None).map(|range| {
+            let [min, median, max] =
+                [range.min, range.median, range.max].map(|value| Reading(figure, value));
+            RangeReport { min, median, max }
+        });
+        (figure.id(), range)
+    });
+    RowReport {
+        protocol: protocol.meta().id,
+        name: row.name(table.language),
+        link: row.link(None),
+        promise: table.promise(index).map(Consistency::id),
+        transport: transport_name(network.transport),
+        timeouts: ByProperty(
+            timeouts.map(|(index, timeout)| (timeout.id, parameters.get(index))).collect(),
+        ),
+        timeout_factor: row.fit.factor(),
+        client_timeout: result.client_timeout,
+        leader: result.leader().map(|leader| leader.to_string()),
+        faults: faults.collect(),
+        violations: result.violations.iter().map(|violation| violation.property).collect(),
+        figures: readings(&Figure::ALL, None),
+        sites: sites
+            .map(|(region, site)| (site.name, readings(&Figure::BY_REGION, Some(region))))
+            .collect(),
+        bottleneck: None,
+        clients: Clients::from(&result.report),
+        leaderless: reading(Figure::Leaderless, None),
+        spread: ByProperty(ranges.collect()),
+        unfinished: !result.is_finished,
+        warnings: table.warnings(index),
+    }
+}
