@@ -201,6 +201,43 @@ fn progress_survives_a_reload_and_a_corrected_assignment() {
 }
 
 #[test]
+fn assignments_with_one_id_keep_the_answers_to_each_others_questions() {
+    let copy = |question: &str| {
+        publish(&format!("[[item]]\ntype = 'text'\nquestion = '{question}'")).student_copy().clone()
+    };
+    let essay = |text: &str| Response::Text(text.into());
+    let mut progress = Progress::new(copy("TCP?"));
+    progress.submission.answer_mut("1").set_response(0, essay("Reordering"));
+    progress.update(copy("Raft?"));
+    progress.submission.answer_mut("1").set_response(0, essay("Stale leaders"));
+    assert_eq!(progress.submission.answers.len(), 1, "only the shown answer is submitted");
+    for (question, answer) in [("TCP?", "Reordering"), ("Raft?", "Stale leaders")].repeat(2) {
+        progress = Progress::read(&progress.write()).expect("saved progress");
+        progress.update(copy(question));
+        assert_eq!(progress.submission.answers["1"].responses, [essay(answer)]);
+    }
+    progress.start_over();
+    progress.update(copy("TCP?"));
+    assert!(!progress.has_answers());
+}
+
+#[test]
+fn the_lines_for_a_missing_id_keep_the_title_or_tell_assignments_apart() {
+    let with_lines = |question: &str| {
+        let body =
+            format!("title = 'The \"C\\D\"'\n[[item]]\ntype = 'text'\nquestion = '{question}'");
+        let read = |line: &str| Assignment::read(&format!("version = 1\n{line}\n{body}"));
+        let error = read("").expect("valid").check_id().expect_err("no ID").render(English);
+        let (kept, new) = error.split_once(". Otherwise, add ").expect("two lines");
+        let kept = kept.rsplit_once("add ").expect("the first line").1;
+        [kept, new.trim_end_matches('.')].map(|line| read(line).expect(line))
+    };
+    let ([kept, first], [_, second]) = (with_lines("TCP?"), with_lines("Raft?"));
+    assert_eq!((&kept.id, kept.check_id()), (&kept.title, Ok(())));
+    assert!(first.id != second.id && first.id != first.title);
+}
+
+#[test]
 fn unreadable_number_waits_for_the_teacher() {
     let published = publish("[[item]]\nquestion = 'How long?'\ntype = 'number'\nanswer = 1500");
     let mut submission = new_submission(&published, "1001", "Ada");

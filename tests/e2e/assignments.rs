@@ -7,10 +7,10 @@ use serde_json::json;
 
 use crate::editor::wait_for_initial_code;
 use crate::exercises::{paste_submissions, set_field, url_fragment_in_field};
-use crate::page::{Page, PageBuilder};
+use crate::merging::{back_up, export_progress, switch_computer};
+use crate::page::{Key, Page, PageBuilder};
 use crate::progress::drop_file;
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
-use crate::storage::replace_storage;
 
 /// JavaScript that sets a fixed ID on the draft assignment, because the exercise variants are
 /// derived from the ID.
@@ -99,7 +99,7 @@ fn isolate_leader(page: &Page) -> String {
 
 pub(crate) fn enter_student_details(page: &Page, id: &str, name: &str) {
     page.find("textbox", "Student ID").press(id);
-    page.find("textbox", "Name").press(name);
+    page.find("textbox", "Name").press(&format!("{name}{}", char::from(Key::Enter)));
 }
 
 pub(crate) fn submit(page: &Page) -> String {
@@ -239,6 +239,9 @@ pub(crate) fn student_link(definition: &str) -> String {
     drop_file(&page, "assignment.toml", definition);
     page.find("heading", "Total: 2 points");
     page.find("button", "Share with students").click();
+    if Assignment::read(definition).is_ok_and(|assignment| assignment.id.is_empty()) {
+        page.find("button", "I have shared it before").click();
+    }
     url_fragment_in_field(&page, "Student link")
 }
 
@@ -435,10 +438,9 @@ pub(crate) fn go_to(page: &Page, fragment: &str) {
 }
 
 /// Exports a backup, clears the browser's storage, and returns the backup.
-fn back_up_and_clear(page: &Page) -> String {
-    go_to(page, "#/gallery/exercises");
-    let (_, backup) = download(page, "Export progress");
-    replace_storage(page, &json!({}));
+fn back_up_and_clear(page: &Page, back_up: fn(&Page) -> String) -> String {
+    let backup = back_up(page);
+    switch_computer(page, &json!({}));
     backup
 }
 
@@ -470,7 +472,7 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     let grades = final_grades(&page);
     assert!(grades[..2] == ["10", "10"] && grades[2].ends_with(".5"), "{grades:?}");
 
-    restore(&page, &back_up_and_clear(&page));
+    restore(&page, &back_up_and_clear(&page, back_up));
     go_to(&page, "#/assignment/grade");
     assert_eq!(final_grades(&page), grades);
     page.find("button", "Export for Moodle").click();
@@ -537,7 +539,7 @@ fn backup_merges_answers_and_keeps_conflicting_code() {
     page.select("textarea").press("Pigeonhole");
     page.find("heading", "1 of 2 done");
     save_code("old");
-    let backup = back_up_and_clear(&page);
+    let backup = back_up_and_clear(&page, export_progress);
     go_to(&page, &link);
     page.select(".number-answer input").press("3");
     page.find("heading", "1 of 2 done");
@@ -594,6 +596,35 @@ fn sharing_again_distinguishes_a_correction_from_a_new_assignment() {
     go_to(&page, &corrected);
     page.find("heading", "Homework 1");
     assert_eq!(page.find("radio", "The leader").property("checked").as_deref(), Some("true"));
+}
+
+#[test]
+fn handwritten_definitions_with_one_title_are_shared_only_with_their_own_ids() {
+    let page = open("#/assignment/compose");
+    let links = [QUESTIONS, &QUESTIONS.replace("intersect", "matter")].map(|definition| {
+        page.wait_for_text("Open assignment definition");
+        drop_file(&page, "quorums.toml", definition);
+        page.find_by_prefix(
+            "button",
+            &definition[definition.find("Why").expect("the essay")..][..20],
+        );
+        page.find("button", "Share with students").click();
+        page.wait_for_text("add id = \"Quorums\"");
+        assert!(!page.has("textbox", "Student link"));
+        page.audit_in_full_tier();
+        page.find("button", "It is a new assignment").click();
+        let link = url_fragment_in_field(&page, "Student link");
+        assert!(download(&page, "Save assignment definition").1.contains("\nid = \""));
+        page.find("button", "Close").click();
+        link
+    });
+    go_to(&page, &links[0]);
+    page.find("heading", "0 of 2 done");
+    page.select("textarea").press("Pigeonhole");
+    page.find("heading", "1 of 2 done");
+    go_to(&page, &links[1]);
+    page.wait_for_text("matter");
+    page.find("heading", "0 of 2 done");
 }
 
 #[test]

@@ -75,8 +75,12 @@ fn check_editor(page: &Page) {
 }
 
 /// Returns the student link of the assignment that is open.
-fn share(page: &Page) -> String {
+fn share(page: &Page, is_correction: bool) -> String {
     page.find("button", "Share with students").click();
+    page.find("button", "I have shared it before").click();
+    if is_correction {
+        page.find("button", "Share as a correction").click();
+    }
     let link = url_fragment_in_field(page, "Student link");
     close(page, "Close");
     assert_eq!(page.focused_name(), "Share with students");
@@ -90,12 +94,12 @@ fn check_composer(page: &Page) -> [String; 2] {
     drop_file(page, "quorums.toml", QUESTIONS);
     page.find("heading", "Total: 2 points");
     check(page, "Browse built-in items", &["Done"]);
-    let first = share(page);
+    let first = share(page, false);
     for button in ["Close", "Cancel", "Switch version"] {
         drop_file(page, "quorums.toml", &QUESTIONS.replace("five", "seven"));
         close_to_content(page, button);
     }
-    let second = share(page);
+    let second = share(page, true);
 
     check(page, "Stored assignments", &[]);
     page.key(Key::Enter);
@@ -170,6 +174,8 @@ fn check_gradebook(page: &Page, submission: &str) {
     go_to(page, "#/gallery/exercises");
     page.select("main.gallery");
     let (name, backup) = download(page, "Export progress");
+    close(page, "Close");
+    assert_eq!(page.focused_name(), "Export progress");
     drop_file(page, &name, &backup);
     close_to_content(page, "Close");
 }

@@ -1,6 +1,7 @@
 //! Tests for embedding the app in a course page: iframe sandboxing and error handling in
 //! `embed.js`.
 
+use quorate_assignment::{Progress, Response, StudentCopy, Submission};
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -61,6 +62,44 @@ fn only_a_cross_origin_iframe_warns_about_storage() {
         let link = page.evaluate("return document.querySelector('.storage-warning a')?.hash");
         assert_eq!(link.as_str(), warns.then_some("#/editor/labs/raft/1"));
     }
+}
+
+#[test]
+fn homework_is_not_begun_in_another_sites_iframe_but_can_be_finished_there() {
+    let link =
+        crate::assignments::link_to("title = 'A'\n[[item]]\ntype = 'text'\nquestion = 'Why?'");
+    let html = format!(
+        "{HEAD}<iframe title=Quorate width=1200 height=740></iframe><script>
+         document.querySelector('iframe').src =
+             `//localhost:${{location.port}}/any/path/quorate/{link}`</script>"
+    );
+    let page = PageBuilder::new("/course.html").with_page("/course.html", &html).open();
+    page.enter_frame(0);
+    assert_eq!(page.select("main a[target=_blank]").property("hash"), Some(link.clone()));
+    page.wait_for_text("Do the assignment in its own tab");
+    assert_eq!(
+        page.evaluate("return document.querySelector('#student-id, .item-list')"),
+        json!(null)
+    );
+
+    // An earlier release let the student answer here.
+    let mut work = Progress::new(StudentCopy::read(&link).expect("a student link"));
+    work.submission.student_id = "s1".into();
+    work.submission.answer_mut("1").set_response(0, Response::Text("Loss".into()));
+    let key = format!("quorate-work-v1:{}", work.copy.storage_key());
+    page.evaluate_with(
+        "localStorage[arguments[0]] = arguments[1]",
+        vec![json!(key), json!(work.write())],
+    );
+    page.leave_frame();
+    page.reload();
+    page.enter_frame(0);
+    page.wait_for_text("Continue as s1");
+    page.select("main .is-primary").click();
+    page.select(".assignment-side .is-large").click();
+    let submitted =
+        page.select("dialog :is(input, textarea)").property("value").unwrap_or_default();
+    assert_eq!(Submission::read(&submitted).expect("a link").answers, work.submission.answers);
 }
 
 #[test]

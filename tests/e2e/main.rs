@@ -118,6 +118,7 @@ mod spreadsheets;
 mod still;
 mod storage;
 mod syllabus;
+mod three_students;
 mod tiers;
 mod time;
 mod toolbar;

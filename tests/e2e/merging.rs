@@ -15,9 +15,27 @@ use crate::storage::replace_storage;
 const LAB_AND_ESSAY: &str = "version = 1\ntitle = 'Homework'\n[[item]]\nlab = 'broadcast/2'\n\
                              [[item]]\ntype = 'text'\nquestion = 'Why retransmit?'";
 
+/// Returns the teacher's backup.
 pub(crate) fn back_up(page: &Page) -> String {
+    // Leaving the gradebook closes its dialog.
     go_to(page, "#/gallery/exercises");
-    download(page, "Export progress").1
+    page.find("button", "Export progress");
+    go_to(page, "#/assignment/grade");
+    page.find("heading", "Gradebook");
+    let (_, backup) = download(page, "Download teacher's backup");
+    go_to(page, "#/gallery/exercises");
+    page.find("button", "Export progress");
+    backup
+}
+
+/// Returns the student's backup, and closes the note about a teacher's documents.
+pub(crate) fn export_progress(page: &Page) -> String {
+    go_to(page, "#/gallery/exercises");
+    let (_, backup) = download(page, "Export progress");
+    if page.has("dialog", "Export progress") {
+        page.find("button", "Close").click();
+    }
+    backup
 }
 
 pub(crate) fn wait_for_focus(page: &Page, text: &str) {
@@ -33,7 +51,7 @@ fn import_keeps_a_passed_lab_and_adds_the_missing_answer() {
     page.select("textarea").press("Loss");
     page.find("heading", "1 of 2 done");
     let (name, progress) = download(&page, "Save progress file");
-    let backup = back_up(&page);
+    let backup = export_progress(&page);
     replace_storage(&page, &json!({}));
     page.evaluate(&store_pass("broadcast/2", "// passing"));
     go_to(&page, &link);
@@ -122,7 +140,7 @@ fn work_that_was_continued_on_another_computer_returns_without_a_question() {
             localStorage['quorate-draft-v1:1'] = '// draft {text}';
             localStorage['quorate-drafts-v1'] = '1'"
         ));
-        back_up(&page)
+        export_progress(&page)
     };
     let first = work("Loss");
     let school = switch_computer(&page, &json!({}));
@@ -379,7 +397,7 @@ fn backup_of_another_student_goes_to_that_student() {
         student_link("version = 1\ntitle = 'T'\n[[item]]\nlesson = 'raft/election'\npoints = 2");
     let page = open(&link);
     enter_student_details(&page, "s1", "Ada");
-    let backup = back_up(&page) + "raft/election\tfinished\n";
+    let backup = export_progress(&page) + "raft/election\tfinished\n";
     replace_storage(&page, &json!({}));
     go_to(&page, &link);
     enter_student_details(&page, "s2", "Bo");

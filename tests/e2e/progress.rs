@@ -75,7 +75,8 @@ fn lab_results_are_restored_only_for_the_code_that_earned_them() {
         }
         localStorage['quorate-lab-results-v2:a'] = JSON.stringify([['old', 'Passed']]);",
     );
-    let (_, exported) = download(&page, "Export progress");
+    // Up to release 1.11, one file had both.
+    let exported = crate::merging::export_progress(&page) + crate::merging::back_up(&page).as_str();
     crate::storage::replace_storage(&page, &json!({}));
     page.evaluate(
         "localStorage['quorate-lab-passed-v1:raft/2'] = '// other code';

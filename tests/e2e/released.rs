@@ -7,9 +7,10 @@
 use serde_json::{Value, json};
 
 use crate::assignments::restore;
+use crate::merging::{back_up, export_progress};
 use crate::page::{Page, PageBuilder};
 use crate::progress::drop_file;
-use crate::sharing::{CAPTURE_DOWNLOADS, download};
+use crate::sharing::CAPTURE_DOWNLOADS;
 use crate::tiers::site_dir;
 
 const MESSAGE_EXCHANGE: &str = include_str!("../released/messages.json");
@@ -112,10 +113,10 @@ fn assert_shows(page: &Page, record: &str, texts: &[&str]) {
     assert!(missing.is_empty(), "{record}: the page does not show {missing:?}:\n{shown}");
 }
 
-/// Continues as the latest student, if the assignment asks.
+/// Continues as the latest student, if an assignment or the editor asks.
 fn confirm_student(page: &Page) {
-    page.select(".item-list, .sheet.is-narrow");
-    if !page.has("textbox", "Student ID") {
+    page.select(".item-list, .workspace, .lab-list, .sheet.is-narrow");
+    if page.has("textbox", "Your student ID") {
         page.find_by_prefix("button", "Continue as").click();
     }
 }
@@ -161,6 +162,7 @@ fn stored_preferences_progress_and_code_are_preserved() {
     go_to(&page, "#/gallery/exercises");
     page.select(".exercise-list li.is-past a[href$=two-leaders]");
     go_to(&page, "#/editor");
+    confirm_student(&page);
     assert_shows(&page, "the latest draft and its run", &["fn learn(request)", "D crashes"]);
     go_to(&page, "#/editor/draft/1");
     assert_shows(&page, "the draft with a syntax error", &["// 未完成", "fn on_start( {"]);
@@ -183,7 +185,7 @@ fn assert_has_work_from_784b7626(page: &Page) {
         ("#/assignment/grade", &["3 of 3 graded"]),
     ] {
         go_to(page, fragment);
-        if fragment.starts_with("#/assignment?") {
+        if fragment.starts_with("#/assignment?") || fragment.starts_with("#/editor") {
             confirm_student(page);
         }
         assert_shows(page, fragment, texts);
@@ -201,14 +203,14 @@ fn released_progress_export_restores_all_work() {
 
 fn assert_has_work_from_1_1_0(page: &Page) {
     go_to(page, "#/editor/labs");
+    confirm_student(page);
     assert_shows(page, "the passed lab step", &["1 of 4 steps"]);
     go_to(page, "#/assignment/grade");
     assert_shows(page, "both sheets", &["Bo Birch", "Ada Lovelace", "of 2 graded", "(1 graded"]);
     page.find("button", "Ada Lovelace").click();
     assert_shows(page, "the lab's points", &["4 / 5"]);
-    go_to(page, "#/gallery/exercises");
     page.evaluate(CAPTURE_DOWNLOADS);
-    let (_, export) = download(page, "Export progress");
+    let export = export_progress(page) + back_up(page).as_str();
     // A later release may add lab results of its own, so compare only the keys.
     for (key, _) in PROGRESS_1_1_0.lines().filter_map(|line| line.split_once('\t')) {
         assert!(export.contains(key), "{key} is missing from:\n{export}");

@@ -1,14 +1,15 @@
 //! Tests in which several students use one browser profile.
 
 use quorate_assignment::{Response, Submission};
-use quorate_core::random::{Purpose, Random, below};
-use quorate_test_tiers::seeds;
+use serde_json::{Value, json};
 
 use crate::assignments::{enter_student_details, go_to, link_to, open, restore, submit};
 use crate::editor::{paste, wait_for_code};
 use crate::loading::delay_fetch;
+use crate::merging::{back_up, export_progress};
 use crate::page::{Key, Page, PageBuilder};
-use crate::storage::{clear_between_visits, clear_from_another_page};
+use crate::progress::drop_file;
+use crate::sharing::{CAPTURE_DOWNLOADS, download};
 
 /// The local storage of release 1.10.0. Ada (s801) answered the first assignment, passed its lab,
 /// finished a lesson and wrote a draft. Bo (s802) then answered the second, and replaced her code.
@@ -20,10 +21,9 @@ const PROGRESS_1_10_0: &str = include_str!("../released/progress-1.10.0-shared.t
 const STORAGE_1_11_0: &str = include_str!("../released/storage-1.11.0.json");
 /// The file that *Export progress* saved from that storage.
 const PROGRESS_1_11_0: &str = include_str!("../released/progress-1.11.0.txt");
-const IDS: [&str; 3] = ["s801", "s802", "s803"];
 
 /// The links of two assignments that share a lab step.
-fn links() -> [String; 2] {
+pub(crate) fn links() -> [String; 2] {
     [1, 2].map(|number| {
         link_to(&format!(
             "id = 'shared-{number}'\ntitle = 'Homework {number}'\n[[item]]\nlab = 'broadcast/1'\n\
@@ -32,13 +32,13 @@ fn links() -> [String; 2] {
     })
 }
 
-fn wait_for_id(page: &Page, id: &str) {
+pub(crate) fn wait_for_id(page: &Page, id: &str) {
     page.wait_until(id, &format!("return document.querySelector('#student-id')?.value === '{id}'"));
 }
 
 /// Replaces the ID on an assignment's page, and says what that means.
 pub(crate) fn change_id(page: &Page, id: &str, answer: &str) {
-    page.find("textbox", "Student ID").overwrite(id, Key::Tab);
+    page.find("textbox", "Student ID").overwrite(id, Key::Enter);
     page.find("button", answer).click();
     page.wait_until_gone("dialog", "Change the ID");
     wait_for_id(page, id);
@@ -53,12 +53,15 @@ fn enter_as(page: &Page, id: &str) {
         page.find_by_prefix("button", "Continue as").click();
     } else {
         field.overwrite(id, Key::Enter);
+        // The ID of a student with a name needs a confirmation.
+        page.select("#student-id, form .is-primary");
+        page.evaluate("document.querySelector('form .is-primary')?.click()");
     }
     wait_for_id(page, id);
 }
 
 /// Returns the ID, the code and the answer in a new submission.
-fn submitted(page: &Page) -> [String; 3] {
+pub(crate) fn submitted(page: &Page) -> [String; 3] {
     let submission = Submission::read(&submit(page)).expect("a valid link");
     page.find("button", "Close").click();
     let answer = |item: &str| submission.answers.get(item).cloned().unwrap_or_default();
@@ -69,104 +72,10 @@ fn submitted(page: &Page) -> [String; 3] {
     [submission.student_id.clone(), answer("1").source, text]
 }
 
-fn write_code(page: &Page, code: &str) {
+pub(crate) fn write_code(page: &Page, code: &str) {
     page.find("button", "Open lab").click();
     paste(page, code);
     page.find("link", "Back to assignment").click();
-}
-
-#[derive(Clone, Copy, PartialEq, Debug)]
-enum Incident {
-    Typo,
-    Reload,
-    ClearedWhileOpen,
-    ClearedBetweenVisits,
-    /// The student takes over the previous student's tab. All others open a new one.
-    SameTab,
-}
-
-/// What one student has written.
-#[derive(Clone, Default)]
-struct Work {
-    code: String,
-    answers: [String; 2],
-}
-
-fn shuffled<T>(items: impl IntoIterator<Item = T>, seed: u64, list: u64) -> Vec<T> {
-    let mut items = Vec::from_iter(items);
-    for index in 1..items.len() {
-        let draw = Random::new(seed).draw(Purpose::Choice, 0, 0, list * 100 + index as u64);
-        items.swap(index, below(draw, index as u64 + 1) as usize);
-    }
-    items
-}
-
-#[test]
-fn three_students_take_turns_and_each_submits_only_their_own_work() {
-    use Incident::{ClearedBetweenVisits, ClearedWhileOpen, Reload, SameTab, Typo};
-    let links = links();
-    for seed in seeds(1, 5) {
-        let turns = shuffled((0..3).flat_map(|student| [(student, 0), (student, 1)]), seed, 0);
-        let incidents =
-            shuffled([Typo, Reload, ClearedWhileOpen, ClearedBetweenVisits, SameTab], seed, 1);
-        println!("seed {seed}: {turns:?}, {incidents:?}");
-        let mut work: [Work; 3] = Default::default();
-        let page = open(&links[turns[0].1]);
-        let mut previous = turns[0];
-
-        for (turn, &(student, assignment)) in turns.iter().enumerate() {
-            let (id, incident) = (IDS[student], turn.checked_sub(1).map(|index| incidents[index]));
-            let mut old_tab = None;
-            if turn == 0 {
-                enter_student_details(&page, id, "First");
-            } else if incident == Some(SameTab) {
-                go_to(&page, &links[assignment]);
-                page.find("heading", &format!("Homework {}", assignment + 1));
-                if previous.0 != student {
-                    change_id(&page, id, "Switch student");
-                }
-            } else {
-                old_tab = Some(page.open_tab(&links[assignment]));
-                enter_as(&page, if incident == Some(Typo) { "s810" } else { id });
-            }
-
-            // Under a mistyped ID, different code would raise a question when the work is merged.
-            if incident != Some(Typo) || work[student].code.is_empty() {
-                work[student].code = format!("// {id} in turn {turn}");
-                write_code(&page, &work[student].code);
-            }
-            work[student].answers[assignment] = format!("{id} on {assignment}");
-            page.select("textarea").press(&work[student].answers[assignment]);
-            match incident {
-                Some(Typo) => change_id(&page, id, "Correct my ID"),
-                Some(Reload) => page.reload(),
-                Some(ClearedWhileOpen) => clear_from_another_page(&page),
-                Some(ClearedBetweenVisits) => clear_between_visits(&page),
-                Some(SameTab) | None => {}
-            }
-            page.find("heading", "1 of 2 done");
-
-            // The previous student finishes a sentence in the tab that they left open.
-            if let Some(old_tab) = old_tab {
-                let new_tab = page.switch_to_tab(old_tab);
-                wait_for_id(&page, IDS[previous.0]);
-                page.select("textarea").press("!");
-                page.flush_effects();
-                work[previous.0].answers[previous.1].push('!');
-                page.close_tab(new_tab);
-            }
-            previous = (student, assignment);
-        }
-
-        for (id, work) in IDS.into_iter().zip(&work) {
-            page.open_tab(&links[0]);
-            enter_as(&page, id);
-            assert_eq!(submitted(&page), [id, &work.code, &work.answers[0]], "seed {seed}");
-            go_to(&page, &links[1]);
-            page.find("heading", "Homework 2");
-            assert_eq!(submitted(&page), [id, &work.code, &work.answers[1]], "seed {seed}");
-        }
-    }
 }
 
 #[test]
@@ -200,12 +109,93 @@ fn submission_waits_for_the_downloads_that_merge_a_mistyped_id() {
     enter_student_details(&page, "s801", "Ada");
     change_id(&page, "s810", "Switch student");
     page.select("textarea").press("Loss");
-    page.find("textbox", "Student ID").overwrite("s801", Key::Tab);
+    page.find("textbox", "Student ID").overwrite("s801", Key::Enter);
     page.find("button", "Correct my ID").click();
+    page.wait_for_text("merged with that of Ada (s801)");
+    page.find("button", "This is my work").click();
     page.wait_until_gone("button", "Finish and submit");
     page.evaluate("release()");
     page.find("heading", "1 of 2 done");
     assert_eq!(submitted(&page), ["s801", "", "Loss"]);
+}
+
+#[test]
+fn an_id_from_another_tab_keeps_its_work_and_a_claim_copies_it() {
+    let [link, _] = links();
+    let page = open(&link);
+    enter_student_details(&page, "s801", "Ada");
+    page.select("textarea").press("Loss");
+    page.open_tab(&link);
+    enter_as(&page, "s801");
+    page.find("textbox", "Name").overwrite("Di", Key::Enter);
+    page.find("button", "Keep the previous name").click();
+    page.find("textbox", "Student ID").overwrite("s810", Key::Enter);
+    page.find("button", "Correct my ID").click();
+    page.wait_for_text("belongs to Ada (s801)");
+    page.assert_accessible();
+    page.find("button", "This is my work").click();
+    page.wait_until("no name", "return !document.querySelector('[autocomplete=name]')?.value");
+    assert_eq!(submitted(&page), ["s810", "", "Loss"]);
+    change_id(&page, "s801", "Switch student");
+    assert_eq!(submitted(&page), ["s801", "", "Loss"]);
+    assert_eq!(page.find("textbox", "Name").property("value").as_deref(), Some("Ada"));
+}
+
+#[test]
+fn a_progress_file_of_another_student_is_imported_after_the_switch() {
+    let [link, _] = links();
+    let page = open(&link);
+    enter_student_details(&page, "s801", "Ada");
+    page.select("textarea").press("Loss");
+    let (name, file) = download(&page, "Save progress file");
+    let page = open(&link);
+    enter_student_details(&page, "s802", "Bo");
+    drop_file(&page, &name, &file);
+    page.find("button", "Continue as Ada (s801)").click();
+    page.wait_for_text("The file has been imported");
+    assert_eq!(submitted(&page), ["s801", "", "Loss"]);
+}
+
+#[test]
+fn a_run_in_the_history_is_hidden_from_the_next_student_until_it_is_claimed() {
+    let page = open("#/lab?preset=raft/election");
+    page.select("main.lab");
+    go_to(&page, &links()[0]);
+    enter_student_details(&page, "s801", "Ada");
+    change_id(&page, "s802", "Switch student");
+    page.evaluate("history.back()");
+    page.find("heading", "Another student's page");
+    page.reload();
+    page.find("heading", "Another student's page");
+    page.assert_accessible();
+    page.find("button", "This is my work").click();
+    page.select("main.lab");
+    page.open_tab("#/lab?preset=raft/election");
+    page.select("main.lab");
+}
+
+#[test]
+fn backups_ask_who_is_working_and_keep_a_teachers_documents_apart() {
+    let store = format!("if (!localStorage.length) Object.assign(localStorage, {STORAGE_1_11_0})");
+    let builder = PageBuilder::new("#/gallery/exercises").with_script(CAPTURE_DOWNLOADS);
+    let page = builder.with_script(&store).open();
+    page.find("button", "Export progress").click();
+    page.find("textbox", "Your student ID").press("s801");
+    page.find("textbox", "Your name").press("Ada");
+    page.assert_accessible();
+    let (_, students) = download(&page, "Switch student");
+    page.wait_for_text("It leaves out this browser's gradebooks");
+    page.find("button", "Close").click();
+    assert!(students.contains("Code by Ada") && !students.contains("by Bo"), "{students}");
+    assert!(!students.contains("quorate-submissions") && !students.contains("assignment"));
+    let teachers = back_up(&page);
+    assert!(teachers.contains("quorate-submissions") && !teachers.contains("quorate-lab-v1"));
+
+    page.open_tab("#/gallery/exercises");
+    page.find("button", "Export progress");
+    drop_file(&page, "quorate-progress.txt", "raft/election\tfinished\n");
+    page.find("button", "Continue as Ada (s801)").click();
+    page.wait_for_text("Progress imported");
 }
 
 fn claim(page: &Page, text: &str) {
@@ -244,13 +234,13 @@ fn assert_has_work_from_1_10_0(page: &Page) {
     assert!(code.starts_with("// Code by Ada") && answer == "Answer by Ada", "{code} {answer}");
     go_to(page, "#/editor");
     wait_for_code(page, "// Draft by Ada");
-    assert!(crate::merging::back_up(page).contains("learn/one-server\tfinished"));
+    assert!(export_progress(page).contains("learn/one-server\tfinished"));
 }
 
 #[test]
 fn released_storage_of_two_students_opens_whole_and_asks_whose_code_it_has() {
     let store = format!("if (!localStorage.length) Object.assign(localStorage, {STORAGE_1_10_0})");
-    let builder = PageBuilder::new("#/assignment").with_script(crate::sharing::CAPTURE_DOWNLOADS);
+    let builder = PageBuilder::new("#/assignment").with_script(CAPTURE_DOWNLOADS);
     assert_has_work_from_1_10_0(&builder.with_script(&store).open());
 }
 
@@ -294,4 +284,35 @@ fn released_backup_keeps_its_students_work_and_the_exported_grades() {
     go_to(&page, &links()[0]);
     wait_for_id(&page, "s802");
     assert_has_work_from_1_11_0(&page);
+}
+
+/// Release 1.11.0 kept each document in IndexedDB under its key, and those that it did not put back
+/// in one JSON object. That object had the list of students only if the list had changed.
+#[test]
+fn released_copy_in_indexeddb_opens_whole() {
+    let stored: Value = serde_json::from_str(STORAGE_1_11_0).expect("the record");
+    for copy in [stored.clone(), json!({ "set-aside:1767225600000": stored.to_string() })] {
+        let builder = PageBuilder::new("/empty").with_script(CAPTURE_DOWNLOADS);
+        let page = builder.with_page("/empty", "<link rel=icon href=data:,>").open();
+        page.evaluate_with(
+            "const request = indexedDB.open('quorate');
+            request.onupgradeneeded = () => {
+                const store = request.result.createObjectStore('documents');
+                for (const [key, value] of Object.entries(arguments[0]))
+                    if (key !== 'quorate' && key !== 'quorate-mirrored') store.put(value, key);
+            };
+            return new Promise((resolve) => request.onsuccess = () => resolve())",
+            vec![copy],
+        );
+        page.navigate(&page.url().replace("/empty", "/any/path/quorate/#/assignment/grade"));
+        page.find("button", "Restore").click();
+        page.wait_for_text("The documents have been restored.");
+        page.find("button", "Close").click();
+        go_to(&page, &links()[0]);
+        enter_as(&page, "s802");
+        assert_has_work_from_1_11_0(&page);
+        page.open_tab(&links()[0]);
+        enter_as(&page, "s801");
+        assert_eq!(submitted(&page), ["s801", "// Code by Ada", "Answer by Ada"]);
+    }
 }

@@ -1,5 +1,6 @@
 //! Tests that saved work survives when another page of the same origin clears local storage.
 
+use quorate_assignment::backup::keys::{self, KEYS, Key, Owner};
 use serde_json::{Value, json};
 
 use crate::assignments::{
@@ -8,6 +9,7 @@ use crate::assignments::{
 use crate::editor::{paste, wait_for_code};
 use crate::page::{Page, PageBuilder};
 use crate::progress::drop_file;
+use crate::shared_computer::submitted;
 
 const ESSAY: &str = "title = 'Essay'\n[[item]]\ntype = 'text'\nquestion = 'Why?'";
 const LAB: &str = "#/editor/labs/broadcast/1";
@@ -127,6 +129,7 @@ fn gradebooks_and_answer_keys_return_only_on_request() {
     go_to(&page, "#/assignment/compose");
     page.find("heading", "Total: 0 points");
     page.reload();
+    page.find("button", "Restore");
     page.assert_accessible();
     page.find("button", "Restore").click();
     page.wait_for_text("The documents have been restored.");
@@ -156,4 +159,150 @@ fn without_indexeddb_work_is_saved_and_its_loss_is_reported() {
     page.wait_for_text("Not saved");
     paste(&page, "// again");
     page.wait_for_text("Saved in this browser");
+}
+
+#[test]
+fn the_script_and_the_app_agree_on_which_documents_are_a_teachers() {
+    let mut all = Vec::new();
+    for (name, ..) in KEYS.iter().filter(|(name, ..)| name.starts_with("quorate-")) {
+        let suffixes = if name.ends_with(':') { &["a", "a-preview"][..] } else { &[""] };
+        let prefixes = ["", keys::RESTORED, keys::UNREADABLE, keys::HISTORY, "quorate-student-2:"];
+        for prefix in prefixes.into_iter().chain(["quorate-student-4294967295:"]) {
+            all.extend(suffixes.iter().map(|suffix| format!("{prefix}{name}{suffix}")));
+        }
+    }
+    let page = script_only("");
+    page.evaluate_with(
+        "for (const key of arguments[0]) quorateStorage.save(key, '1')",
+        vec![json!(all)],
+    );
+    clear_between_visits(&page);
+    let returned = page.evaluate("return quorateStorage.ready.then(() => ({ ...localStorage }))");
+    for key in all {
+        assert_eq!(returned.get(&key).is_some(), Key::parse(&key).owner != Owner::Teacher, "{key}");
+    }
+}
+
+/// Opens a page that has only `storage.js`.
+fn script_only(setup: &str) -> Page {
+    let script = include_str!("../../web/static/storage.js");
+    let html =
+        format!("<!doctype html><link rel=icon href=data:,><script>{setup};{script}</script>");
+    PageBuilder::new("/storage.html").with_page("/storage.html", &html).open()
+}
+
+/// Closes the connection that the next transaction uses, without an event.
+pub(crate) const KILL_CONNECTION: &str = "const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...options) {
+        IDBDatabase.prototype.transaction = transaction;
+        this.close();
+        return transaction.apply(this, options);
+    }";
+
+/// Waits until the copy has a value, even if the app must first connect again.
+fn wait_for_copy_of(page: &Page, value: &str) {
+    let script = format!(
+        "return new Promise((resolve) => indexedDB.open('quorate').onsuccess = ({{ target }}) => {{
+            const all = target.result.transaction('documents').objectStore('documents').getAll();
+            all.onsuccess = () => resolve(all.result.includes('{value}'));
+            target.result.close();
+        }})"
+    );
+    page.wait_until(value, &script);
+}
+
+#[test]
+fn a_connection_that_dies_without_an_event_is_replaced() {
+    let page = open(LAB);
+    paste(&page, "// first");
+    wait_for_copy_of(&page, "// first");
+    page.evaluate(KILL_CONNECTION);
+    paste(&page, "// second");
+    wait_for_copy_of(&page, "// second");
+    clear_between_visits(&page);
+    wait_for_code(&page, "// second");
+}
+
+/// While `sessionStorage.isBroken` is set, IndexedDB cannot be opened.
+const BREAKABLE: &str = "const { open } = IDBFactory.prototype;
+    IDBFactory.prototype.open = function (...options) {
+        if (sessionStorage.isBroken) throw new DOMException('broken');
+        return open.apply(this, options);
+    }";
+
+#[test]
+fn work_that_was_retyped_without_the_copy_stays_and_the_earlier_version_is_offered() {
+    let page = PageBuilder::new(LAB).with_script(BREAKABLE).open();
+    paste(&page, "// earlier");
+    wait_for_copy_of(&page, "// earlier");
+    page.evaluate("sessionStorage.isBroken = 1; onpagehide = () => localStorage.clear()");
+    page.reload();
+    paste(&page, "// retyped");
+    page.evaluate("delete sessionStorage.isBroken");
+    page.find("dialog", "Choose what to keep");
+    wait_for_code(&page, "// retyped");
+    page.find_by_prefix("radio", "Added version").click();
+    page.find("button", "Import with these choices").click();
+    wait_for_code(&page, "// earlier");
+    assert_eq!(page.evaluate("return localStorage['quorate-draft-v1:1']"), "// retyped");
+}
+
+#[test]
+fn work_that_was_done_without_the_copy_does_not_become_its_students() {
+    let link = &crate::shared_computer::links()[0];
+    let page = PageBuilder::new(link).with_script(BREAKABLE).open();
+    enter_student_details(&page, "s1", "Ada");
+    page.select("textarea").press("Loss");
+    go_to(&page, "#/gallery");
+    wait_for_copy(&page);
+    page.evaluate(
+        "sessionStorage.clear(); sessionStorage.isBroken = 1;
+        onpagehide = () => localStorage.clear()",
+    );
+    page.reload();
+    go_to(&page, LAB);
+    paste(&page, "// by Bo");
+    page.evaluate("delete sessionStorage.isBroken");
+
+    page.find("textbox", "Your student ID").press("s1");
+    page.find("button", "Continue").click();
+    page.find("button", "Continue as Ada (s1)").click();
+    go_to(&page, link);
+    page.find("button", "Look for my work").click();
+    page.wait_until(
+        "Bo's code",
+        "return document.querySelector('dialog')?.textContent.includes('by Bo')",
+    );
+    page.find("button", "Close").click();
+    assert_eq!(submitted(&page), ["s1", "", "Loss"]);
+}
+
+#[test]
+fn an_open_tab_restores_what_the_copy_has_missed() {
+    let page = script_only(BREAKABLE);
+    let save =
+        |code: &str| page.evaluate(&format!("quorateStorage.save('quorate-lab-v1:a/1', '{code}')"));
+    save("first");
+    wait_for_copy_of(&page, "first");
+    page.evaluate(&format!("sessionStorage.isBroken = 1; {KILL_CONNECTION}"));
+    save("second");
+    clear_from_another_page(&page);
+    page.evaluate("delete sessionStorage.isBroken");
+    wait_for_copy_of(&page, "second");
+    assert_eq!(page.evaluate("return localStorage['quorate-lab-v1:a/1']"), "second");
+}
+
+#[test]
+fn persistence_is_requested_once_there_is_work_unless_the_browser_would_ask() {
+    for (vendor, expected) in [("Google Inc.", 1), ("", 0)] {
+        let page = script_only(&format!(
+            "Object.defineProperty(navigator, 'vendor', {{ value: '{vendor}' }});
+            window.requests = 0;
+            navigator.storage.persist = async () => ++requests"
+        ));
+        assert_eq!(page.evaluate("quorateStorage.save('quorate', 'lang=en'); return requests"), 0);
+        let work = "for (const code of 'ab') quorateStorage.save('quorate-draft-v1:1', code);
+            return requests";
+        assert_eq!(page.evaluate(work), expected);
+    }
 }

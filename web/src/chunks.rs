@@ -68,6 +68,7 @@ use crate::simulator::sharing::{DeferredShareDialog, ShareButton};
 use crate::simulator::space_time::{Clocks, Diagram};
 use crate::simulator::toolbar::{CommandBar, Toolbar};
 use crate::state::Page;
+use crate::students;
 use crate::widgets::PictureText;
 
 /// Declares the chunk of each component, and how the component is rendered. The generated match has
@@ -219,6 +220,10 @@ components! {
     }
     Homework {
         Part::Homework => html! { <assignment::HomeworkPage /> },
+        Part::Entrance => html! { <assignment::Entrance /> },
+        Part::ForeignEntry => html! { <assignment::ForeignEntry /> },
+        Part::Deliveries => html! { <assignment::Deliveries /> },
+        Part::Export => html! { <assignment::Export /> },
         Part::OpenItem => html! { <WithTasks><assignment::OpenItem /></WithTasks> },
         Part::ReturnLink => html! { <WithTasks><assignment::ReturnLink /></WithTasks> },
         Part::SavedSolution => html! { <WithTasks><assignment::SavedSolution /></WithTasks> },
@@ -230,6 +235,7 @@ components! {
         Part::Backup => html! { <assignment::PendingBackup /> },
         Part::VersionNotice => html! { <assignment::VersionNotice /> },
         Part::Parcels => html! { <assignment::Parcels /> },
+        Part::Delivery => html! { <assignment::Delivery /> },
         Part::ProgressFiles => html! { <assignment::ProgressFiles /> },
     }
     Grading {
@@ -294,6 +300,8 @@ const SIMULATOR: Chunk = Chunk {
     allows_action: |_, _| false,
     record_versions: || {},
     graded_steps: Vec::new,
+    settle_owners: || {},
+    needs_confirmation: || false,
     find_step: |_| None,
     tests_version: || "",
     mount: || _ = yew::Renderer::<App>::new().render(),
@@ -420,8 +428,14 @@ fn editor() -> Loaded {
     Ok(Chunk { render: render::<{ UiChunk::Editor as usize }>, ..LABS })
 }
 
-const HOMEWORK: Chunk =
-    Chunk { open_lesson, allows_action, graded_steps: assignment::graded_steps, ..SIMULATOR };
+const HOMEWORK: Chunk = Chunk {
+    open_lesson,
+    allows_action,
+    graded_steps: assignment::graded_steps,
+    settle_owners: students::settle,
+    needs_confirmation: students::needs_confirmation,
+    ..SIMULATOR
+};
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(homework, fallible))]
 fn homework() -> Loaded {

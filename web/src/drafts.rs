@@ -5,7 +5,7 @@
 //! memory until the page is closed.
 
 use quorate_assignment::backup::keys::{
-    DRAFT, DRAFT_INDEX, DRAFT_RUN, HISTORY, STEP, STEP_PASSED, STEP_TESTS,
+    DRAFT, DRAFT_INDEX, DRAFT_RUN, HISTORY, Kind, STEP, STEP_PASSED, STEP_TESTS,
 };
 
 use crate::platform::browser::work_storage::{has_unsaved, hold_back, read, write};
@@ -18,7 +18,7 @@ const RECORD_COMMENT: &str = "# record ";
 /// True if reloading the page would lose some of the user's code.
 pub(crate) fn has_unsaved_changes() -> bool {
     has_unsaved(|key| {
-        [DRAFT, DRAFT_INDEX, STEP, STEP_PASSED].iter().any(|prefix| key.starts_with(prefix))
+        key.space.is_none() && matches!(key.kind, Kind::Draft | Kind::DraftIndex | Kind::Step)
     })
 }
 

@@ -76,26 +76,26 @@ impl Retests {
 #[hook]
 pub(crate) fn use_retests(steps: Vec<Step>) -> Retests {
     storage::use_changes();
-    let (job, space) = (use_job(), storage::space());
+    let job = use_job();
     let ended = use_mut_ref(Vec::new);
-    let mut untested = steps.into_iter().filter(|step| !ended.borrow().contains(&(space, *step)));
+    let mut untested = steps.into_iter().filter(|step| !ended.borrow().contains(step));
     let next = untested.find_map(|step| Some((step, outdated_pass(step)?)));
 
-    // Records the end of a test, unless the code or the student has changed meanwhile.
+    // Records the end of a test, unless the code has changed meanwhile.
     let finish = {
         let (next, ended) = (next.clone(), ended.clone());
         move |save: &dyn Fn(Step, &str)| {
             let Some((step, code)) = &next else { return };
-            if storage::space() == space && outdated_pass(*step).as_ref() == Some(code) {
+            if outdated_pass(*step).as_ref() == Some(code) {
                 save(*step, code);
-                ended.borrow_mut().push((space, *step));
+                ended.borrow_mut().push(*step);
                 storage::announce_changes();
             }
         }
     };
-    use_effect_with((next.clone(), space), {
+    use_effect_with(next.clone(), {
         let (job, finish) = (job.clone(), finish.clone());
-        move |(next, _)| {
+        move |next| {
             let Some((step, code)) = next else { return job.clear() };
             let on_report = Callback::from(move |report| match report {
                 JobReport::LabTests(report) if report.is_finished => {
@@ -120,9 +120,8 @@ pub(crate) fn use_retests(steps: Vec<Step>) -> Retests {
         _ => {}
     });
 
-    let ended = ended.borrow();
-    let own = ended.iter().filter(|(owner, _)| *owner == space);
-    Retests { running: next.map(|(step, _)| step), ended: own.map(|(_, step)| *step).collect() }
+    let ended = ended.borrow().clone();
+    Retests { running: next.map(|(step, _)| step), ended }
 }
 
 fn grading_request(step: Step, code: &str) -> LabTestsRequest {

@@ -105,8 +105,19 @@ pub(crate) fn use_url_routing(dispatcher: Dispatcher) {
         if browser::fragment() != browser::routed_fragment() {
             follow_url();
         }
-        let listener = EventListener::new(&window(), "hashchange", move |_| follow_url());
-        move || drop(listener)
+        let follow_owner = follow_url.clone();
+        let listeners = [
+            EventListener::new(&window(), "hashchange", move |_| follow_url()),
+            // Two students' entries can have the same URL, and then there is no `hashchange`.
+            EventListener::new(&window(), "popstate", move |_| {
+                let is_same_url = browser::fragment() == browser::routed_fragment();
+                let owner = browser::history_owner();
+                if is_same_url && owner.is_some() && owner != browser::routed_owner() {
+                    follow_owner();
+                }
+            }),
+        ];
+        move || drop(listeners)
     });
 }
 
@@ -355,8 +366,13 @@ pub(crate) fn assignment_item() -> Option<String> {
 /// Navigates to an assignment page and passes it a document. The document is passed in memory,
 /// because it may be too long for a URL.
 pub(crate) fn navigate_with_document(route: Route, text: String, dispatcher: &Dispatcher) {
-    PENDING_DOCUMENT.set(Some(text));
+    set_pending_document(Some(text));
     navigate(route, dispatcher);
+}
+
+/// Passes a document to the next assignment page that appears.
+pub(crate) fn set_pending_document(text: Option<String>) {
+    PENDING_DOCUMENT.set(text);
 }
 
 /// Opens an assignment, a submission or saved progress. The landing page redirects to the page for

@@ -2,24 +2,26 @@
 //
 // Any page of the same origin can clear local storage, as Moodle does at each login. A marker in
 // local storage reveals that. While the marker is there, local storage is right and the copy
-// follows it. Once it is gone, the students' work is put back. A teacher's documents are set aside
-// until someone asks for them, because the next user of the browser may be a student.
+// follows it. Once it is gone, the students' work is put back where nothing has taken its place.
+// The rest is set aside in a parcel, whose owners the app finds. A teacher's documents always are,
+// because the next user of the browser may be a student.
 (() => {
   const MARKER = "quorate-mirrored";
-  // The prefix of the copy's keys under which documents are set aside, as JSON objects.
+  const STUDENTS = "quorate-students-v1";
+  // The prefix of the parcels' keys. They are only in the copy, as JSON objects.
   const SET_ASIDE = "set-aside:";
   const STORE = "documents";
-  // Some versions of Safari never answer a request to open a database.
-  const OPEN_TIMEOUT_MS = 5_000;
+  // Some versions of Safari never answer a request.
+  const TIMEOUT_MS = 5_000;
+  const RETRY_MS_MAX = 60_000;
 
-  // These must match `backup/keys.rs` in the assignment crate.
-  const STUDENTS = "quorate-students-v1";
-  const STUDENT_KEY =
-    /quorate-(student|parcels|finished|progress|bookmark|draft|work|lab-(v1|passed|tests))/;
+  // Generated from `backup/keys.rs` in the assignment crate.
+  const STUDENTS_KEY = /^(?!quorate-student-4294967295:)(quorate-student-\d+:|(?!.*-preview$)(restored-|unreadable-|quorate-draft-run-v1:history:)*(quorate-drafts-v1$|quorate-draft-v1:|(?!quorate-draft-run-v1:history:)quorate-draft-run-v1:|quorate-lab-v1:|quorate-lab-passed-v1:|quorate-lab-tests-v1:|quorate-work-v1:|quorate-finished$|quorate-progress$|quorate-bookmark$|quorate-parcel-v2:|quorate-students-v1$|quorate-student$|quorate-parcels-v1$|quorate-unclaimed-parcel:))/;
+
   /** @param {string} key */
   const isWork = (key) => /^(restored-|unreadable-)*quorate-/.test(key) && key !== MARKER;
   /** @param {string} key */
-  const isStudents = (key) => STUDENT_KEY.test(key) && !key.includes("assignment");
+  const isSetAside = (key) => key.startsWith(SET_ASIDE);
 
   /** @type {<T>(use: (storage: Storage) => T) => T | undefined} */
   const withStorage = (use) => {
@@ -37,159 +39,240 @@
   /** @returns {Map<string, string>} */
   const storedWork = () =>
     new Map(storedKeys().filter(isWork).map((key) => [key, read(key) ?? ""]));
+  /** @type {(map: Map<string, string>, key: string, value: string | null) => unknown} */
+  const update = (map, key, value) => (value === null ? map.delete(key) : map.set(key, value));
 
   // The work that local storage had when this tab last looked. The app reads it until the copy is
   // back, so that it does not mistake cleared storage for a new start and save blank documents.
   /** @type {Map<string, string>} */
   let lastSeen = new Map();
   const isCleared = () => lastSeen.size > 0 && !read(MARKER);
-  // The app's changes while the marker was missing, which may not have reached the copy yet.
+  // The changes that the copy may lack.
   /** @type {Map<string, string | null>} */
-  const changes = new Map();
+  const unsent = new Map();
+  /** @type {Map<string, string>} */
+  let setAside = new Map();
 
+  /** @type {Promise<IDBDatabase> | undefined} */
+  let database;
   /** @returns {Promise<IDBDatabase>} */
   const open = () =>
     new Promise((resolve, reject) => {
       // Where local storage is disabled, nothing may be kept.
       if (read(MARKER) === undefined) return reject();
-      const timeout = setTimeout(reject, OPEN_TIMEOUT_MS);
       const request = indexedDB.open("quorate");
       request.onupgradeneeded = () => request.result.createObjectStore(STORE);
       request.onerror = reject;
       request.onsuccess = () => {
-        clearTimeout(timeout);
-        // The user is clearing the site's data.
-        request.result.onclose = request.result.onversionchange = () => {
-          request.result.close();
-          database = undefined;
-        };
+        // The user is clearing the site's data. The next transaction fails, and connects again.
+        request.result.onversionchange = () => request.result.close();
         resolve(request.result);
       };
     });
-  /** @type {Promise<IDBDatabase> | undefined} */
-  let database;
 
-  // Resolves when the transaction has ended, or has failed: the app works without the copy.
-  /** @type {(change: (store: IDBObjectStore) => void) => Promise<unknown>} */
+  // Resolves to true once the transaction has been committed. Any failure drops the connection,
+  // because one can die without an event.
+  /** @type {(change: (store: IDBObjectStore) => void) => Promise<boolean>} */
   const transact = async (change) => {
+    const connection = (database ??= open());
+    let timeout;
     try {
-      const transaction = (await (database ??= open())).transaction(STORE, "readwrite");
-      change(transaction.objectStore(STORE));
-      return new Promise((resolve) => (transaction.oncomplete = transaction.onabort = resolve));
+      await new Promise((resolve, reject) => {
+        timeout = setTimeout(reject, TIMEOUT_MS);
+        connection
+          .then((opened) => {
+            const transaction = opened.transaction(STORE, "readwrite");
+            transaction.oncomplete = resolve;
+            transaction.onabort = reject;
+            change(transaction.objectStore(STORE));
+          })
+          .catch(reject);
+      });
+      return true;
     } catch {
-      return undefined;
+      if (database === connection) database = undefined;
+      connection.then((opened) => opened.close()).catch(() => {});
+      return false;
+    } finally {
+      clearTimeout(timeout);
     }
   };
 
-  /** @type {Map<string, string>} */
-  let setAside = new Map();
+  /** @type {(store: IDBObjectStore, key: string, value: string | null) => unknown} */
+  const send = (store, key, value) => (value === null ? store.delete(key) : store.put(value, key));
 
-  /** @type {(store: IDBObjectStore, copy: Map<string, string>) => void} */
+  /** @param {Map<string, string>} documents */
+  const putBack = (documents) => {
+    // Work that was done without these documents may be another student's, in the same space.
+    const students = read(STUDENTS) ?? undefined;
+    /** @param {[string, string]} entry */
+    const isKnown = ([key, value]) => !STUDENTS_KEY.test(key) || documents.get(key) === value;
+    const fits =
+      students === documents.get(STUDENTS) || (!students && [...storedWork()].every(isKnown));
+    if (!fits) return;
+    for (const [key, value] of documents) {
+      if (STUDENTS_KEY.test(key) && read(key) === null) write(key, value);
+    }
+  };
+
+  // Restores the copy after a clearing. Returns true if a part of it had to be set aside.
+  /** @type {(store: IDBObjectStore, copy: Map<string, string>) => boolean} */
   const restore = (store, copy) => {
     const latest = new Map(copy);
-    for (const [key, value] of changes) {
-      if (value === null) latest.delete(key);
-      else latest.set(key, value);
-    }
-    // If other students have been entered meanwhile, their spaces may have the same numbers.
-    const students = read(STUDENTS);
-    const fits = !students || (latest.get(STUDENTS) ?? students) === students;
-    const rest = [...latest].filter(([key, value]) => {
-      if (fits && isStudents(key) && read(key) === null) write(key, value);
-      return read(key) !== value;
-    });
-    if (rest.length === 0) return;
-    const [key, value] = [SET_ASIDE + Date.now(), JSON.stringify(Object.fromEntries(rest))];
-    store.put(value, key);
-    setAside.set(key, value);
+    for (const [key, value] of unsent) if (!isSetAside(key)) update(latest, key, value);
+    putBack(latest);
+    const rest = new Map([...latest].filter(([key, value]) => read(key) !== value));
+    if (rest.size === 0) return false;
+
+    for (const key of rest.keys()) store.delete(key);
+    const students = latest.get(STUDENTS);
+    const hasStudentsWork = [...rest.keys()].some((key) => STUDENTS_KEY.test(key));
+    if (students && hasStudentsWork) rest.set(STUDENTS, students);
+    store.put(JSON.stringify(Object.fromEntries(rest)), SET_ASIDE + Date.now() + Math.random());
+    return true;
   };
 
-  /** @type {(store: IDBObjectStore, entries: [string, string][]) => void} */
+  // Returns true if the copy and local storage now agree.
+  /** @type {(store: IDBObjectStore, entries: [string, string][]) => boolean} */
   const reconcile = (store, entries) => {
-    setAside = new Map(entries.filter(([key]) => key.startsWith(SET_ASIDE)));
-    const copy = new Map(entries.filter(([key]) => !setAside.has(key)));
-    if (!read(MARKER)) restore(store, copy);
+    setAside = new Map(entries.filter(([key]) => isSetAside(key)));
+    for (const [key, value] of unsent) {
+      send(store, key, value);
+      if (isSetAside(key)) update(setAside, key, value);
+    }
+    const copy = new Map(entries.filter(([key]) => !isSetAside(key)));
+    // The marker lets the next pass delete from the copy, so the parcel must be committed first.
+    if (!read(MARKER) && restore(store, copy)) return false;
 
     // This also repeats any change that was lost because its tab was closed.
     const work = storedWork();
-    for (const key of copy.keys()) if (!work.has(key)) store.delete(key);
-    for (const [key, value] of work) if (copy.get(key) !== value) store.put(value, key);
+    for (const key of new Set([...copy.keys(), ...work.keys(), ...unsent.keys()])) {
+      const isCurrent = copy.get(key) === work.get(key) && !unsent.has(key);
+      if (!isCurrent && !isSetAside(key)) send(store, key, work.get(key) ?? null);
+    }
     if (work.size > 0 && !read(MARKER)) write(MARKER, "1");
     lastSeen = read(MARKER) ? work : new Map();
-    changes.clear();
+    return true;
+  };
+
+  // Tells other tabs that the parcels have changed, which no `storage` event does.
+  const channel = withStorage(() => new BroadcastChannel(SET_ASIDE));
+  /** @param {Map<string, string | null>} sent */
+  const markSent = (sent) => {
+    for (const [key, value] of sent) if (unsent.get(key) === value) unsent.delete(key);
+    if ([...sent.keys()].some(isSetAside)) channel?.postMessage(null);
+  };
+
+  // Reconciles until nothing is left to do. Resolves to false if IndexedDB has failed.
+  const reconcileFully = async () => {
+    for (let isDone = false; !isDone || isCleared(); ) {
+      let sent = new Map();
+      const isCommitted = await transact((store) => {
+        const [keys, values] = [store.getAllKeys(), store.getAll()];
+        values.onsuccess = () => {
+          sent = new Map(unsent);
+          isDone = reconcile(store, keys.result.map((key, at) => [String(key), values.result[at]]));
+        };
+      });
+      if (!isCommitted) return false;
+      markSent(sent);
+    }
+    return true;
   };
 
   /** @type {Promise<void> | undefined} */
   let syncing;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let retry;
+  let retryMs = 500;
   const sync = () =>
     (syncing ??= (async () => {
-      let wasCleared = false;
-      let hasReconciled = false;
-      await transact((store) => {
-        const [keys, values] = [store.getAllKeys(), store.getAll()];
-        values.onsuccess = () => {
-          wasCleared = isCleared();
-          reconcile(store, keys.result.map((key, index) => [String(key), values.result[index]]));
-          hasReconciled = true;
-        };
-      });
+      clearTimeout(retry);
+      const snapshot = () => JSON.stringify([isCleared(), workStorage.keys()]);
+      const before = snapshot();
+      // A connection that has died fails at once, and a new one may work.
+      const hadConnection = !!database;
+      const isSynced = (await reconcileFully()) || (hadConnection && (await reconcileFully()));
       syncing = undefined;
-      // Without the copy, the app must learn that its work is gone.
-      if (!hasReconciled && isCleared()) [wasCleared, lastSeen] = [true, new Map()];
-      if (wasCleared || setAside.size > 0) dispatchEvent(new Event("storage"));
-      if (isCleared()) sync();
+      retryMs = isSynced ? 500 : Math.min(2 * retryMs, RETRY_MS_MAX);
+      if (!isSynced) retry = setTimeout(sync, retryMs);
+      if (!isSynced && isCleared()) {
+        putBack(lastSeen);
+        lastSeen = new Map();
+      }
+      if (snapshot() !== before) dispatchEvent(new Event("storage"));
     })());
+  channel?.addEventListener("message", sync);
 
-  /** @type {(key: string, value: string | null) => void} */
-  const noteChange = (key, value) => {
-    if (!read(MARKER)) changes.set(key, value);
-    if (value === null) lastSeen.delete(key);
-    else if (read(MARKER) || isCleared()) lastSeen.set(key, value);
+  // Asks the browser not to evict the work. Chromium and Safari decide silently; Firefox would ask.
+  let mayPersist = /^(Google|Apple)/.test(navigator.vendor);
+  const persist = () => {
+    if (mayPersist) navigator.storage?.persist?.().catch(() => {});
+    mayPersist = false;
   };
 
-  /** @type {(key: string, value: string | null) => void} */
-  const mirror = (key, value) => {
-    if (!isWork(key)) return;
-    noteChange(key, value);
-    transact((store) => (value === null ? store.delete(key) : store.put(value, key)));
-    if (!read(MARKER)) sync();
+  /** @type {(key: string, value: string | null) => Promise<void>} */
+  const mirror = async (key, value) => {
+    if (isSetAside(key)) {
+      update(setAside, key, value);
+    } else if (read(MARKER) || isCleared()) {
+      update(lastSeen, key, value);
+    } else {
+      // This tab has not seen the copy, whose version of the document must not be overwritten.
+      if (unsent.has(key)) unsent.set(key, value);
+      return sync();
+    }
+    unsent.set(key, value);
+    const isSent = await transact((store) => send(store, key, value));
+    if (isSent) markSent(new Map([[key, value]]));
+    if (!isSent || isCleared()) sync();
   };
 
   addEventListener("storage", ({ storageArea, key, newValue }) => {
     if (!storageArea || storageArea !== withStorage((storage) => storage)) return;
-    if (key === null || key === MARKER) sync();
-    else if (isWork(key) && read(key) === newValue) noteChange(key, newValue);
+    if (key === null) {
+      // Another tab may be about to restore the copy, which lacks these.
+      for (const [key, value] of unsent) if (value !== null && isWork(key)) write(key, value);
+    }
+    if (key === null || key === MARKER) {
+      sync();
+    } else if (isWork(key) && read(key) === newValue) {
+      if (read(MARKER) || isCleared()) update(lastSeen, key, newValue);
+      if (unsent.has(key)) unsent.set(key, newValue);
+    }
   });
-
-  const isMarked = !!read(MARKER);
-  if (isMarked) lastSeen = storedWork();
-  const firstSync = sync();
 
   const workStorage = {
     // Resolves when the app may read its documents.
-    ready: isMarked ? Promise.resolve() : firstSync,
+    ready: Promise.resolve(),
     /** @param {string} key */
     load(key) {
+      if (isSetAside(key)) return setAside.get(key);
       if (!isCleared()) return read(key);
       sync();
       return read(key) ?? lastSeen.get(key);
     },
-    keys: () => [...new Set([...storedKeys(), ...(isCleared() ? lastSeen.keys() : [])])],
+    /** @returns {string[]} */
+    keys: () => [
+      ...new Set([...storedKeys(), ...setAside.keys(), ...(isCleared() ? lastSeen.keys() : [])]),
+    ],
     /** @type {(key: string, value: string) => void} */
     save(key, value) {
-      if (write(key, value)) mirror(key, value);
+      if (isSetAside(key)) {
+        mirror(key, value);
+      } else if (write(key, value) && isWork(key)) {
+        mirror(key, value);
+        persist();
+      }
     },
     /** @param {string} key */
     remove(key) {
       withStorage((storage) => storage.removeItem(key));
-      mirror(key, null);
-    },
-    // The oldest documents that were set aside, as a JSON object.
-    setAside: () => [...setAside.values()][0],
-    deleteSetAside() {
-      const [key] = setAside.keys();
-      if (setAside.delete(key)) transact((store) => store.delete(key));
+      if (isWork(key) || isSetAside(key)) mirror(key, null);
     },
   };
+  if (read(MARKER)) lastSeen = storedWork();
+  const firstSync = sync();
+  if (!read(MARKER)) workStorage.ready = firstSync;
   Object.assign(window, { quorateStorage: workStorage });
 })();

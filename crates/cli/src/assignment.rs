@@ -24,6 +24,18 @@ pub(crate) const CATALOG: Catalog = Catalog {
 
 /// Reads and validates an assignment definition, and generates the variants of its exercises.
 pub(crate) fn publish(file: &str) -> Result<PublishedAssignment, CliError> {
+    publish_if(file, |_| Ok(()))
+}
+
+/// Like [`publish`], for an assignment that is about to be given to students.
+pub(crate) fn share(file: &str) -> Result<PublishedAssignment, CliError> {
+    publish_if(file, Assignment::check_id)
+}
+
+fn publish_if(
+    file: &str,
+    check: fn(&Assignment) -> Result<(), Error>,
+) -> Result<PublishedAssignment, CliError> {
     let (name, text) = input::file(file)?;
     let assignment = Assignment::read(&text).map_err(|it| error(&it, &name))?;
     let colon = tr!(language(), ": ");
@@ -33,7 +45,9 @@ pub(crate) fn publish(file: &str) -> Result<PublishedAssignment, CliError> {
             warning(&format!("{name}{colon}{place}{}", note.render(language())));
         }
     }
-    assignment.publish(&CATALOG).map_err(|it| error(&it, &name))
+    let published = assignment.publish(&CATALOG);
+    let checked = published.and_then(|published| check(&assignment).map(|()| published));
+    checked.map_err(|cause| error(&cause, &name))
 }
 
 /// Converts an assignment error into a CLI error that refers to `file`.

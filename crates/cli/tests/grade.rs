@@ -244,8 +244,13 @@ fn an_assignment_is_linked_and_graded_from_a_directory() {
     };
     let file = "version = 1\ntitle = 'Quiz'\n[[item]]\nquestion = 'Quorum?'\ntype = 'number'\n\
                 answer = 3\npoints = 2.5";
+    // Without an ID, the definition cannot be shared. It still grades a link whose ID is its title.
+    let with_id = write("shared.toml", format!("id = \"Quiz\"\n{file}").as_bytes());
     let file = write("quiz.toml", file.as_bytes());
-    let url = stdout(&quorate(&["link", &file, "--base-url", "https://example.org/"]));
+    let rejected = quorate(&["link", &file]);
+    assert_eq!((rejected.status.code(), &*stdout(&rejected)), (Some(2), ""));
+    assert!(stderr(&rejected).contains("id = \"Quiz\""), "{}", stderr(&rejected));
+    let url = stdout(&quorate(&["link", &with_id, "--base-url", "https://example.org/"]));
     assert!(url.starts_with("https://example.org/#/assignment?a=quorate-a1."), "{url}");
     let mut submission = Submission::new(&StudentCopy::read(&url).expect("a valid link"));
     submission.student_id = "1001".into();

@@ -2,6 +2,7 @@
 
 pub(crate) mod header;
 mod host_focus;
+mod owner_gate;
 pub(crate) mod unsaved_warning;
 
 use quorate_core::tr;
@@ -22,6 +23,7 @@ use crate::state::{AppAction, AppContext, EditorPage, Page};
 use crate::widgets::{loading, loading_notice};
 use header::{Header, use_help_shortcut};
 use host_focus::use_host_focus;
+use owner_gate::OwnerGate;
 
 const MORE_CONTRAST: &str = "(prefers-contrast: more), (forced-colors: active)";
 
@@ -52,7 +54,7 @@ pub(crate) fn App() -> Html {
                     </a>
                 }
                 <Header />
-                { page(&app) }
+                <OwnerGate>{ page(&app) }</OwnerGate>
                 { dialogs(&app) }
                 if !app.display_options.is_embedded() {
                     <Deferred part={DeferredComponent::PageTitle} priority={Priority::Background} />
@@ -141,6 +143,10 @@ fn dialogs(app: &AppContext) -> Html {
         <>
             if app.pending_backup.is_some() {
                 <Deferred part={DeferredComponent::Backup}
+                    fallback={loading_notice(app.language())} />
+            }
+            if app.is_exporting {
+                <Deferred part={DeferredComponent::Export}
                     fallback={loading_notice(app.language())} />
             }
             if app.shows_picture_text {

@@ -9,16 +9,19 @@ mod documents;
 use std::collections::BTreeSet;
 
 use quorate_assignment::backup::Documents;
-use quorate_assignment::backup::keys::{RESULTS, is_document};
+use quorate_assignment::backup::keys::{Key, Kind, Owner, RESULTS};
 use quorate_core::{Text, text};
 use quorate_scenario::compressed;
 use web_sys::File;
 use yew::platform::spawn_local;
 
-use crate::platform::browser::{load_from_storage, save_file, save_to_storage};
+use crate::platform::browser::{
+    load_from_storage, save_file, save_to_storage, storage, storage_keys,
+};
 use crate::platform::deferred::{UiChunk, try_load};
 use crate::platform::text_file::read_text;
 use crate::state::{AppAction, CompletedLessons, Dispatcher};
+use crate::students;
 
 const FILE_STEM: &str = "quorate-progress";
 /// The maximum size of an imported file. It is well above the browser's per-site storage quota,
@@ -121,19 +124,40 @@ impl Progress {
     }
 }
 
-/// Downloads all of the user's work as a file.
-pub(crate) fn export_progress() {
-    spawn_local(async {
+/// Downloads the student's work as a file, through a dialog if it may have to ask who is working,
+/// or to say that a teacher's documents are left out.
+pub(crate) fn export_progress(dispatcher: &Dispatcher) {
+    let needs_dialog = |key: &String| {
+        let key = Key::parse(key);
+        // Up to release 1.10, only the assignments themselves named their students.
+        key.kind == Kind::Work || (key.owner == Owner::Teacher && key.is_in_backup())
+    };
+    if students::may_exist() || storage_keys().iter().any(needs_dialog) {
+        dispatcher.dispatch(AppAction::SetExporting(true));
+    } else {
+        download_backup(Owner::Student);
+    }
+}
+
+/// Downloads the documents of the tab's student, or of the teacher.
+pub(crate) fn download_backup(owner: Owner) {
+    spawn_local(async move {
+        let space = storage::space();
         // The documents' formats are in the assignments' chunk. Without it, the file is still
         // complete, and an import asks about the changes that have no recorded version.
-        if !documents::export().is_empty()
+        if !documents::export(owner).is_empty()
             && try_load(UiChunk::Assignments).await
             && let Some(chunk) = UiChunk::Assignments.get()
         {
             (chunk.record_versions)();
         }
-        let text = Progress::load().to_file() + documents::export().as_str();
-        save_file(&format!("{FILE_STEM}.txt"), "text/plain", &text);
+        let documents = documents::export(owner);
+        if owner == Owner::Teacher {
+            save_file(&format!("{FILE_STEM}-teacher.txt"), "text/plain", &documents);
+        } else if space == storage::space() {
+            let text = Progress::load().to_file() + documents.as_str();
+            save_file(&format!("{FILE_STEM}.txt"), "text/plain", &text);
+        }
     });
 }
 
@@ -147,7 +171,7 @@ pub(crate) fn is_progress_file(file: &File) -> bool {
 /// a later line also counts, so that an edited backup is not mistaken for a submission inside it.
 pub(crate) fn is_progress_text(text: &str) -> bool {
     lines(text).next().is_some_and(|(_, line)| Entry::parse(line).is_some())
-        || lines(text).any(|(_, line)| is_document(line))
+        || lines(text).any(|(_, line)| documents::has_key(line))
 }
 
 /// Merges exported progress into the saved progress. If the input is malformed, the saved progress
@@ -156,10 +180,11 @@ pub(crate) fn import_progress(text: &str, dispatcher: &Dispatcher) -> ImportResu
     if lines(text).next().is_none() {
         return Err(text!("Nothing was imported: the file is empty.").into());
     }
-    if lines(text).all(|(_, line)| documents::parse(line).is_none()) {
+    let has_documents = lines(text).any(|(_, line)| documents::parse(line).is_some());
+    if !has_documents && !students::may_exist() && !storage::is_previewing() {
         return import_achievements(text, dispatcher).map(Some);
     }
-    // Documents may need the user's choices, and their formats are in the assignments' chunk.
+    // The dialog can ask who is working, and which version of a document to keep.
     import_in_dialog(text, dispatcher).map(|()| None)
 }
 

@@ -70,6 +70,10 @@ pub(crate) struct Chunk {
     pub(crate) record_versions: fn(),
     /// Lists the lab steps of each graded assignment. Only [`UiChunk::Homework`] can.
     pub(crate) graded_steps: fn() -> Vec<Vec<String>>,
+    /// Gives stored work to its owners. Only [`UiChunk::Homework`] can.
+    pub(crate) settle_owners: fn(),
+    /// True if the tab must ask who is working. Only [`UiChunk::Homework`] can tell.
+    pub(crate) needs_confirmation: fn() -> bool,
     /// Looks up a lab's step by its name. Only [`UiChunk::Labs`] can.
     pub(crate) find_step: fn(&str) -> Option<Step>,
     /// Identifies the labs' tests. Only [`UiChunk::Labs`] can.
@@ -242,6 +246,16 @@ pub(crate) enum DeferredComponent {
     Counterexample,
     /// The source of a custom protocol, which replaces the pseudocode panel.
     SourcePanel,
+    /// The page that asks who is working.
+    Entrance,
+    /// The page that takes the place of another student's history entry.
+    ForeignEntry,
+    /// Watches for parcels that are addressed to the student.
+    Deliveries,
+    /// Merges such a parcel.
+    Delivery,
+    /// What *Export progress* has to ask or to say.
+    Export,
     /// The list of guided labs.
     LabList,
     /// The label that marks a run of a custom protocol.

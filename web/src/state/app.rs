@@ -85,6 +85,8 @@ pub(crate) struct AppState {
     pub(crate) progress_imports: u32,
     /// The text of the backup that is being imported.
     pub(crate) pending_backup: Option<Rc<str>>,
+    /// True while *Export progress* has something to ask or to say.
+    pub(crate) is_exporting: bool,
 }
 
 /// A page of the help dialog.
@@ -188,6 +190,8 @@ pub(crate) enum AppAction {
     ShowPictureText(bool),
     /// Records that an import has changed the stored progress.
     ProgressImported,
+    /// Starts or ends the dialog of *Export progress*.
+    SetExporting(bool),
     /// Starts or ends the import of a backup.
     SetPendingBackup(Option<Rc<str>>),
     /// Changes the language.
@@ -247,6 +251,7 @@ impl AppState {
             shows_picture_text: false,
             progress_imports: 0,
             pending_backup: None,
+            is_exporting: false,
         }
     }
 
@@ -386,6 +391,7 @@ impl AppState {
             AppAction::SetHelp(page) => self.help = page,
             AppAction::ShowPictureText(shows) => self.shows_picture_text = shows,
             AppAction::ProgressImported => self.progress_imports += 1,
+            AppAction::SetExporting(is_exporting) => self.is_exporting = is_exporting,
             AppAction::SetPendingBackup(text) => self.pending_backup = text,
             AppAction::SetLanguage(language) => {
                 self.update_preferences(|it| it.language = language);

@@ -167,6 +167,11 @@ impl Route {
         Some(unescape(title)).filter(|title| !title.trim().is_empty())
     }
 
+    /// True if the page is a teacher's preview of an assignment.
+    pub(crate) fn is_preview(&self) -> bool {
+        self.parameter("preview").as_deref() == Some("1")
+    }
+
     /// True if the page plays a lesson of the course.
     pub(crate) fn is_course(&self) -> bool {
         matches!(self, Self::Simulator(source) if source.is_course())

@@ -67,7 +67,7 @@ fn check_lesson(scenario: &Scenario, globals: &GlobalOptions) -> Result<(), CliE
 
 /// Prints the student link for an assignment definition.
 fn assignment_link(file: &str, globals: &GlobalOptions, out: &mut Out) -> Result<Status, CliError> {
-    let published = assignment::publish(file)?;
+    let published = assignment::share(file)?;
     if !globals.quiet {
         assignment::describe_variants(&published, globals.language)?.iter().for_each(|it| note(it));
     }

@@ -133,6 +133,11 @@ impl ItemOutline {
             == (other.text, other.activity, &other.questions)
     }
 
+    /// A hash that [identical](Self::is_identical) items share.
+    pub(crate) fn content_hash(&self) -> String {
+        format!("{:016x}", digest(&(self.text, self.activity, &self.questions)))
+    }
+
     fn has_same_task(&self, other: &Self) -> bool {
         self.activity == other.activity && self.matches_questions(other, |a, b| a.text == b.text)
     }

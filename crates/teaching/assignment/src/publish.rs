@@ -14,7 +14,7 @@ use crate::error::{Error, Result, check_length, excerpt};
 use crate::limits::{DOCUMENT_BYTES_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use crate::question::{AnswerKey, Question, QuestionKind};
 use crate::student_copy::{
-    PublishedActivity, PublishedItem, PublishedQuestion, StudentCopy, check_item_count,
+    PublishedActivity, PublishedItem, PublishedQuestion, StudentCopy, check_item_count, digest,
 };
 use crate::token::{to_json, too_large};
 use crate::variant::{VariantPool, VariantSearch, VariantSummary};
@@ -103,6 +103,33 @@ impl Assignment {
         self.check_header().err().into_iter().chain(items).collect()
     }
 
+    /// Checks that students can be given the assignment. Their browsers store answers under its ID,
+    /// and two assignments can have one title. Grading still accepts a definition without an ID.
+    ///
+    /// # Errors
+    /// Without an ID, returns the lines that the teacher can add.
+    pub fn check_id(&self) -> Result<()> {
+        if !self.id.trim().is_empty() {
+            return Ok(());
+        }
+        let line = |id: &str| format!("id = {}", toml::Value::from(id));
+        let kept = line(self.effective_id());
+        let new = line(&self.suggested_id());
+        Err(Error::localized(|language| {
+            tr!(
+                language,
+                "The definition has no ID, so it would share students' answers with any assignment \
+                 of the same title. Add a line below “version = 1”. If you have shared this \
+                 assignment before, add {kept}. Otherwise, add {new}."
+            )
+        }))
+    }
+
+    /// An ID that differs between definitions with the same title.
+    pub fn suggested_id(&self) -> String {
+        format!("{:016x}", digest(&self.to_file()))
+    }
+
     /// Validates the assignment and generates the variants of its exercises.
     pub fn publish(&self, catalog: &Catalog) -> Result<PublishedAssignment> {
         self.publisher(catalog).map(Publisher::finish)
@@ -114,9 +141,8 @@ impl Assignment {
     /// Returns the first validation error.
     pub fn publisher(&self, catalog: &Catalog) -> Result<Publisher> {
         self.check_header()?;
-        let id = if self.id.trim().is_empty() { &self.title } else { &self.id };
         let mut student_copy = StudentCopy {
-            id: id.trim().to_owned(),
+            id: self.effective_id().to_owned(),
             title: self.title.trim().to_owned(),
             instructions: self.instructions.clone(),
             mode: self.mode,

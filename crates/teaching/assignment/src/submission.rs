@@ -100,6 +100,10 @@ pub struct Progress {
     /// The hashes of the versions of the assignment that [`Self::update`] has replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub replaced_revisions: BTreeSet<String>,
+    /// The answers to items that another version has changed, by the hash of each item as it was.
+    /// The change may be a different question, whose answer must not destroy the earlier one.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) earlier_answers: BTreeMap<String, Answer>,
     /// The hashes of the imported answers that the student declined in release 1.7.
     #[serde(default, skip_serializing_if = "is_default")]
     pub declined_answers: BTreeSet<String>,
@@ -379,10 +383,17 @@ impl Progress {
             copy,
             changed_items: Vec::new(),
             replaced_revisions: BTreeSet::new(),
+            earlier_answers: BTreeMap::new(),
             declined_answers: BTreeSet::new(),
             history: WorkHistory::default(),
             code: BTreeMap::new(),
         }
+    }
+
+    /// True if the student has started any item.
+    pub fn has_answers(&self) -> bool {
+        self.submission.answers.values().any(|answer| !answer.is_empty())
+            || !self.earlier_answers.is_empty()
     }
 
     /// Deletes the student's details and answers. Their histories go too, so that later answers
@@ -390,6 +401,7 @@ impl Progress {
     pub fn start_over(&mut self) {
         self.submission = Submission::new(&self.copy);
         self.changed_items.clear();
+        self.earlier_answers.clear();
         self.forget_history();
     }
 
@@ -438,7 +450,7 @@ impl Progress {
     }
 
     /// Switches to another version of the assignment. Answers follow their questions and choices.
-    /// Answers to deleted items are kept, in case the items return.
+    /// Answers to deleted or changed items are kept, in case the items return.
     pub fn update(&mut self, copy: StudentCopy) {
         add_missing_outline(self);
         self.replaced_revisions.insert(self.copy.revision());
@@ -460,14 +472,29 @@ impl Progress {
                 self.history.answers.insert(to.to_owned(), history);
             }
         };
-        for (item, mapped) in copy.items.iter().zip(old.map_to(&new.revision, &new.outline)) {
-            let Some((former_id, answer)) = mapped.former_id.zip(mapped.answer) else { continue };
+        for (item, mapped) in new.outline.iter().zip(old.map_to(&new.revision, &new.outline)) {
+            let mut earlier = None;
+            if !mapped.is_certain {
+                earlier = self.earlier_answers.remove(&item.content_hash());
+            }
+            let Some((former_id, answer)) = mapped.former_id.zip(mapped.answer) else {
+                new.answers.extend(earlier.map(|answer| (item.id.clone(), answer)));
+                continue;
+            };
             let former = old.answers.remove(&former_id).unwrap_or_default();
-            move_history(&former_id, &former, &item.id, &answer);
+            if earlier.as_ref().is_none_or(|earlier| *earlier == answer) {
+                move_history(&former_id, &former, &item.id, &answer);
+            }
             if mapped.has_changed || changed_before.contains(&former_id) {
                 self.changed_items.push(item.id.clone());
             }
-            new.answers.insert(item.id.clone(), answer);
+            new.answers.insert(item.id.clone(), earlier.unwrap_or(answer));
+
+            // A lab's code is safe with its step.
+            let is_at_risk = !mapped.is_certain && !former.is_empty() && former.source.is_empty();
+            if is_at_risk && let Some(was) = old.outline.iter().find(|was| was.id == former_id) {
+                self.earlier_answers.insert(was.content_hash(), former);
+            }
         }
         for (former_id, mut answer) in std::mem::take(&mut old.answers) {
             let mut id = former_id.clone();

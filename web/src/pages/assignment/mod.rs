@@ -5,6 +5,7 @@
 
 mod composer;
 mod documents;
+mod export;
 mod gradebook;
 mod import;
 mod labs;
@@ -20,11 +21,12 @@ mod store;
 mod student;
 mod view;
 
+pub(crate) use export::Export;
 pub(crate) use gradebook::{ChangeTable, Grades};
 pub(crate) use import::{PendingBackup, record_versions};
 pub(crate) use student::{
-    OpenItem, Parcels, ProgressFiles, ReturnLink, SavedSolution, VersionNotice, WithTasks,
-    graded_steps,
+    Deliveries, Delivery, Entrance, ForeignEntry, OpenItem, Parcels, ProgressFiles, ReturnLink,
+    SavedSolution, VersionNotice, WithTasks, graded_steps,
 };
 
 use quorate_assignment::Catalog;
@@ -48,7 +50,6 @@ pub(crate) fn HomeworkPage() -> Html {
     let Route::Page { query, .. } = &app.route else { return Html::default() };
     html! {
         <main class="gallery assignment">
-            { embedded_storage_warning(Some(&app.route), app.language()) }
             <><student::StudentPage key={query.clone()} query={query.clone()} /></>
         </main>
     }

@@ -4,7 +4,8 @@
 use std::rc::Rc;
 
 use quorate_assignment::Assignment;
-use quorate_assignment::backup::{keys, shelf_key, superseded_definitions};
+use quorate_assignment::backup::keys::{Key, Kind, Owner};
+use quorate_assignment::backup::{shelf_key, superseded_definitions};
 use quorate_core::{Language, tr};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
@@ -16,7 +17,15 @@ use crate::state::use_app;
 use crate::widgets::Dialog;
 
 fn slots() -> impl Iterator<Item = StorageSlot<Assignment>> {
-    work_storage::read_all(keys::is_shelved).into_keys().map(StorageSlot::new)
+    work_storage::read_all(|key| key.kind == Kind::ShelvedDefinition)
+        .into_keys()
+        .map(StorageSlot::new)
+}
+
+/// True for the key of an assignment definition, or of the histories of definitions.
+fn concerns_definitions(key: Key) -> bool {
+    matches!(key.kind, Kind::OpenDefinition | Kind::ShelvedDefinition)
+        || key.is(Kind::History, Owner::Teacher)
 }
 
 /// Returns each shelved definition once, sorted by title.
@@ -30,7 +39,7 @@ pub(super) fn all() -> Vec<Rc<Assignment>> {
 /// Stores a definition under `key`, and shelves the one that was there.
 pub(super) fn replace(key: &str, new: &Assignment) {
     // The history must tell which of the shelved versions was open last.
-    record_versions_of(keys::concerns_definitions);
+    record_versions_of(concerns_definitions);
     let mut changes = Vec::new();
     if let Some(old) = StorageSlot::<Assignment>::new(key).get()
         && *old != *new
@@ -97,7 +106,7 @@ struct ListActions {
 /// Lists the shelved definitions. Each is described in contrast to another version, if it has one.
 fn list_dialog(actions: &ListActions, language: Language) -> Html {
     let all = all();
-    let superseded = superseded_definitions(&work_storage::read_all(keys::concerns_definitions));
+    let superseded = superseded_definitions(&work_storage::read_all(concerns_definitions));
     let rows = all.iter().map(|assignment| {
         let other = all.iter().find(|other| other.is_other_version_of(assignment));
         let mut lines = definition_lines(assignment, other.unwrap_or(assignment), language);

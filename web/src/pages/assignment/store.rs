@@ -11,13 +11,15 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use js_sys::JSON;
-use quorate_assignment::backup::keys::RESTORED;
+use quorate_assignment::backup::keys::{Kind, Owner};
 use quorate_assignment::{Assignment, Progress};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yew::{hook, use_effect_with, use_force_update};
 
+use crate::platform::browser::storage::stored_key;
 use crate::platform::browser::{self, work_storage};
+use crate::students;
 
 /// The name of the event that signals changes made in this tab. The browser's `storage` event
 /// reports only changes made in other tabs.
@@ -83,28 +85,39 @@ impl<T: Storable> StorageSlot<T> {
         Self { key: key.into(), value: PhantomData }
     }
 
-    /// Returns the slot in which another version of the value waits to be merged.
-    pub(super) fn restored(&self) -> Self {
-        Self::new(format!("{RESTORED}{}", self.key))
+    /// Takes a teacher's unsaved change out of its parcel, if another tab's value has displaced it.
+    pub(super) fn take_displaced(&self) -> Option<T> {
+        work_storage::set_aside_if_outdated(&self.key);
+        if !work_storage::has_unsaved(|key| key.kind == Kind::Parcel) {
+            return None;
+        }
+        for parcel in students::parcels(|key| key.is(Kind::Parcel, Owner::Teacher)) {
+            if parcel.documents.len() == 1
+                && !work_storage::is_saved(&parcel.key)
+                && let Some(value) =
+                    parcel.documents.get(&self.key).and_then(|text| T::decode(text))
+            {
+                work_storage::write(&parcel.key, None);
+                return Some(value);
+            }
+        }
+        None
     }
 
     /// Returns the latest value. The same `Rc` is returned until the value changes.
     pub(super) fn get(&self) -> Option<Rc<T>> {
-        work_storage::set_aside_if_outdated(self.key.trim_start_matches(RESTORED));
+        work_storage::set_aside_if_outdated(&self.key);
         let text = work_storage::read(&self.key);
-        CACHE.with_borrow_mut(|cache| {
-            if cache.get(&self.key).is_none_or(|cached| cached.text != text) {
-                let value = text.as_deref().and_then(T::decode);
-                if let (Some(text), None) = (&text, &value) {
-                    // The text cannot be decoded. Keep a backup, because a newer version of the app
-                    // may have written it.
-                    browser::save_to_storage(&format!("unreadable-{}", self.key), text);
-                }
-                let value = value.map(|value| Rc::new(value) as Rc<dyn Any>);
-                cache.insert(self.key.clone(), CacheEntry { text, value });
+        let key = stored_key(&self.key);
+        if CACHE.with_borrow(|cache| cache.get(&key).is_none_or(|cached| cached.text != text)) {
+            let value = text.as_deref().and_then(T::decode);
+            if let (Some(text), None) = (&text, &value) {
+                work_storage::keep_unreadable(&self.key, text);
             }
-            cache.get(&self.key)?.value.clone()?.downcast().ok()
-        })
+            let value = value.map(|value| Rc::new(value) as Rc<dyn Any>);
+            CACHE.with_borrow_mut(|cache| cache.insert(key.clone(), CacheEntry { text, value }));
+        }
+        CACHE.with_borrow(|cache| cache.get(&key)?.value.clone()?.downcast().ok())
     }
 
     pub(super) fn set(&self, value: T) {
@@ -129,8 +142,11 @@ impl<T: Storable> StorageSlot<T> {
     }
 
     fn write(&self, text: Option<String>, value: Option<Rc<dyn Any>>) {
+        // This keeps a copy of a value that cannot be read.
+        self.get();
         work_storage::write(&self.key, text.as_deref());
-        CACHE.with_borrow_mut(|cache| cache.insert(self.key.clone(), CacheEntry { text, value }));
+        let key = stored_key(&self.key);
+        CACHE.with_borrow_mut(|cache| cache.insert(key, CacheEntry { text, value }));
         notify();
     }
 }

@@ -16,7 +16,7 @@ use crate::platform::browser;
 use crate::shortcuts::{EditorKey, Shortcut};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{EditorPage, Page};
-use crate::students::has_unowned_work;
+use crate::students::has_unclaimed_work;
 use crate::widgets::{Icon, code_spans, embedded_storage_warning, icon};
 
 #[component]
@@ -68,7 +68,7 @@ pub(super) fn CodePane() -> Html {
                     ) }
                 </p>
             }
-            if workspace.document().saved_code().is_none() && has_unowned_work() {
+            if workspace.document().saved_code().is_none() && has_unclaimed_work() {
                 <p class="note">
                     <a href={Page::Assignments.href()}>
                         { tr!(sim, "Missing your earlier code? Open an assignment to claim it.") }

@@ -37,7 +37,7 @@ use std::rc::Rc;
 use quorate_core::tr;
 use yew::{Html, component, html, use_effect_with, use_memo, use_mut_ref};
 
-use crate::platform::browser::{self, storage};
+use crate::platform::browser;
 use crate::platform::deferred::{UiChunk, use_chunk};
 use crate::platform::needs::{Needs, use_needs};
 use crate::platform::priority::Priority;
@@ -53,17 +53,12 @@ use workspace::WorkspaceProvider;
 #[component]
 pub(crate) fn Editor() -> Html {
     let app = use_app();
-    // An import can switch to another student, whose code then replaces the open document.
-    storage::use_changes();
-    let space = storage::space();
-    let previous_space = use_mut_ref(|| space).replace(space);
-    let requested_document = *use_memo((app.route.clone(), space), |(it, _)| Document::find(it));
+    let requested_document = *use_memo(app.route.clone(), Document::find);
     let document = requested_document.unwrap_or_else(Document::default_template);
     let files = api_reference::files().chain(document.template().map(|it| it.file()));
     let is_ready = use_needs(Some(Needs::texts(files)));
-    let needs_assignments = *use_memo((document, space), |(document, _)| {
-        document.step().is_some() && starter::has_assignments()
-    });
+    let needs_assignments =
+        *use_memo(document, |document| document.step().is_some() && starter::has_assignments());
     let knows_assignments =
         use_chunk(needs_assignments.then_some(UiChunk::Homework), Priority::Visible);
     // The first edit turns a template into a draft. The workspace updates this `Cell` before it
@@ -75,7 +70,6 @@ pub(crate) fn Editor() -> Html {
     // changes.
     let previous_language = use_mut_ref(|| app.language()).replace(app.language());
     if open_document.0.get() != document
-        || previous_space != space
         || (previous_language != app.language() && document.saved_code().is_none())
     {
         *open_document = (Rc::new(Cell::new(document)), open_document.1.wrapping_add(1));

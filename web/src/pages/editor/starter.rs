@@ -1,7 +1,7 @@
 //! Chooses the code with which a lab step starts. A step's own starter code solves the steps before
 //! it, so it is withheld while one of those is an unsolved item of a graded assignment.
 
-use quorate_assignment::backup::keys::WORK;
+use quorate_assignment::backup::keys::Kind;
 use quorate_core::Language;
 use quorate_guided_labs::Step;
 
@@ -13,7 +13,7 @@ use crate::platform::deferred::UiChunk;
 /// True if the student has opened an assignment. The editor must then load the homework's chunk,
 /// which knows their format.
 pub(super) fn has_assignments() -> bool {
-    !work_storage::read_all(|key| key.starts_with(WORK)).is_empty()
+    !work_storage::read_all(|key| key.space.is_none() && key.kind == Kind::Work).is_empty()
 }
 
 /// Returns the graded step that the starter code of `step` would give away, if any.

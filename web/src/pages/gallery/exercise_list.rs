@@ -29,6 +29,8 @@ pub(crate) fn ExerciseList() -> Html {
             });
         })
     };
+    let dispatcher = app.dispatcher();
+    let export = move || export_progress(&dispatcher);
     let progress = StoredProgress::load();
     let next = exercises().find(|it| !is_solved(it, &progress));
     html! {
@@ -40,7 +42,7 @@ pub(crate) fn ExerciseList() -> Html {
                 </div>
             </div>
             <div class="buttons">
-                { button(Icon::Share, tr!(language, "Export progress"), export_progress) }
+                { button(Icon::Share, tr!(language, "Export progress"), export) }
                 <FileButton label={tr!(language, "Import progress")} accept=".txt,text/plain"
                     onchoose={import} />
                 <a class="button" href={Page::Composer.href()}>

@@ -44,7 +44,7 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
     // The user may have followed a link in the meantime.
     let mut app = initial_state();
     browser::set_document_attributes(app.language(), app.preferences.theme.id());
-    let source = app.source()?;
+    let source = app.source().filter(|_| !browser::is_foreign_entry())?;
     let opened = open(&source).await;
     let session = opened.session.clone();
     start_run(&mut app, source, opened);

@@ -1,8 +1,8 @@
 //! The browser's session history.
 //!
-//! An entry can store a text, the ID of a run and the record of that run. Its state is the text
-//! alone, or the array `[text, ID, record]`. Browsers rate-limit changes to the history; errors are
-//! ignored because a later call will succeed.
+//! An entry can store a text, the ID of a run, the record of that run and the student for whom it
+//! was opened. Its state is the text alone, or the array `[text, ID, record, owner]`. Browsers
+//! rate-limit changes to the history; errors are ignored because a later call will succeed.
 
 use std::cell::RefCell;
 
@@ -10,8 +10,11 @@ use gloo::utils::window;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 
+use super::storage::tab;
+
 thread_local! {
     static ROUTED_FRAGMENT: RefCell<String> = const { RefCell::new(String::new()) };
+    static ROUTED_OWNER: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// The fragment that the app last routed or wrote. A link changes the URL at once, but `hashchange`
@@ -23,6 +26,35 @@ pub(crate) fn routed_fragment() -> String {
 /// Records that the app's route follows the current URL.
 pub(crate) fn mark_routed() {
     ROUTED_FRAGMENT.set(super::fragment());
+    ROUTED_OWNER.set(history_owner());
+}
+
+/// The label of the tab when it opened the current entry. Following a link creates an entry
+/// without one.
+pub(crate) fn history_owner() -> Option<String> {
+    let state = window().history().ok()?.state().ok()?;
+    state.dyn_into::<Array>().ok()?.get(3).as_string()
+}
+
+/// Like [`history_owner`], for the entry of the [`routed_fragment`].
+pub(crate) fn routed_owner() -> Option<String> {
+    ROUTED_OWNER.with_borrow(Clone::clone)
+}
+
+/// True if the routed entry was opened for another student than the tab's.
+pub(crate) fn is_foreign_entry() -> bool {
+    routed_owner().is_some_and(|owner| !tab().owns(&owner))
+}
+
+/// Gives the routed entry to the tab's student.
+pub(crate) fn claim_entry() {
+    let owner = tab().label();
+    // The user may already have left it for an entry that is not theirs.
+    if super::fragment() == routed_fragment() && history_owner() == routed_owner() {
+        let text = history_state();
+        write(None, &state(text.as_deref(), history_run(), history_record().as_deref(), &owner));
+    }
+    ROUTED_OWNER.set(Some(owner));
 }
 
 /// Replaces the URL's fragment without adding a history entry.
@@ -42,10 +74,14 @@ pub(crate) fn replace_run_entry(fragment: &str, text: Option<&str>, record: Opti
     mark_routed();
 }
 
-/// Adds a history entry with `text` as its state.
+/// Adds a history entry with `text` as its state, for the tab's student.
 pub(crate) fn push_history_entry(fragment: &str, text: Option<&str>) {
     if let Ok(history) = window().history() {
-        let _ = history.push_state_with_url(&text.into(), "", Some(fragment));
+        let _ = history.push_state_with_url(
+            &state(text, None, None, &tab().label()),
+            "",
+            Some(fragment),
+        );
     }
     mark_routed();
 }
@@ -85,11 +121,19 @@ fn read(index: u32) -> Option<JsValue> {
 }
 
 fn replace(fragment: Option<&str>, text: Option<&str>, run: Option<u32>, record: Option<&str>) {
-    let state: JsValue = match run {
-        Some(run) => Array::of3(&text.into(), &run.into(), &record.into()).into(),
-        None => text.into(),
-    };
+    match history_owner() {
+        None if run.is_none() => write(fragment, &text.into()),
+        None => write(fragment, &Array::of3(&text.into(), &run.into(), &record.into())),
+        Some(owner) => write(fragment, &state(text, run, run.and(record), &owner)),
+    }
+}
+
+fn state(text: Option<&str>, run: Option<u32>, record: Option<&str>, owner: &str) -> JsValue {
+    Array::of4(&text.into(), &run.into(), &record.into(), &owner.into()).into()
+}
+
+fn write(fragment: Option<&str>, state: &JsValue) {
     if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&state, "", fragment);
+        let _ = history.replace_state_with_url(state, "", fragment);
     }
 }

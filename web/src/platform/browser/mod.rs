@@ -38,8 +38,9 @@ pub(crate) use file::{
 pub(crate) use focus::{focus, focus_element, show_modal};
 pub(crate) use fullscreen::{enter_fullscreen, exit_fullscreen, use_fullscreen_exit};
 pub(crate) use history::{
-    history_record, history_run, history_state, mark_routed, push_history_entry, replace_fragment,
-    replace_history_entry, replace_run_entry, routed_fragment, set_history_record, set_history_run,
+    claim_entry, history_owner, history_record, history_run, history_state, is_foreign_entry,
+    mark_routed, push_history_entry, replace_fragment, replace_history_entry, replace_run_entry,
+    routed_fragment, routed_owner, set_history_record, set_history_run,
 };
 pub(crate) use home_markup::{HomeMarkup, home_markup};
 pub(crate) use memory::{memory_used, reserve_memory};

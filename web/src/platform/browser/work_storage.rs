@@ -5,17 +5,17 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use gloo::events::{EventListener, EventListenerOptions};
-use quorate_assignment::backup::keys::{
-    HISTORY, RESTORED, Space, can_be_set_aside, holds_decisions, is_copy, is_original, translate,
-};
+use js_sys::JSON;
+use quorate_assignment::backup::keys::{self, Key, Kind, Owner, PARCEL, TEACHERS_PARCEL};
 use quorate_assignment::without_spare_histories;
 
+use super::storage::{self, load_shared, stored_key, visible_key};
 use super::{
-    dispatch_window_event, load_from_storage, remove_from_storage, save_to_storage, storage,
+    dispatch_window_event, load_from_storage, random_seed, remove_from_storage, save_to_storage,
     storage_keys,
 };
 
-/// The window event that signals a change of [`has_unsaved_work`].
+/// The window event that signals a change of [`has_unsaved_work`], or of whose work is unsaved.
 pub(crate) const UNSAVED_EVENT: &str = "quorate-unsaved-changed";
 
 struct UnsavedChange {
@@ -25,6 +25,7 @@ struct UnsavedChange {
     value: Option<String>,
 }
 
+// These have the keys as they are in storage, so a change stays with the student who made it.
 thread_local! {
     static UNSAVED: RefCell<BTreeMap<String, UnsavedChange>> = RefCell::default();
     /// The keys whose stored values must stay until their copies are saved.
@@ -35,14 +36,14 @@ thread_local! {
 
 /// Returns the latest value, whether or not it was saved.
 pub(crate) fn read(key: &str) -> Option<String> {
-    let unsaved = UNSAVED.with_borrow(|unsaved| Some(unsaved.get(key)?.value.clone()));
+    let unsaved = UNSAVED.with_borrow(|unsaved| Some(unsaved.get(&stored_key(key))?.value.clone()));
     unsaved.unwrap_or_else(|| load_from_storage(key))
 }
 
 /// Sets a value, or deletes it if it is `None`.
 pub(crate) fn write(key: &str, value: Option<&str>) {
-    if HELD_BACK.with_borrow(|held| held.contains(key)) {
-        if !unsaved_keys(is_copy).iter().all(|copy| retry(copy)) {
+    if HELD_BACK.with_borrow(|held| held.contains(&stored_key(key))) {
+        if !unsaved_keys(|key| key.is_copy()).iter().all(|copy| retry(copy)) {
             write_to_memory(key, value);
             return;
         }
@@ -68,7 +69,7 @@ fn save_in_place_of_histories(key: &str, value: &str) -> Option<String> {
     let mut originals = Vec::new();
     for other in storage_keys() {
         if other != key
-            && holds_decisions(&other)
+            && Key::parse(&other).kind == Kind::Decisions
             && is_saved(&other)
             && let Some(original) = load_from_storage(&other)
             && let Some(shortened) = without_spare_histories(&original)
@@ -80,7 +81,7 @@ fn save_in_place_of_histories(key: &str, value: &str) -> Option<String> {
             originals.push((other, original));
         }
     }
-    if holds_decisions(key)
+    if Key::parse(key).kind == Kind::Decisions
         && let Some(shortened) = without_spare_histories(value)
         && try_save(key, &shortened)
     {
@@ -94,8 +95,19 @@ fn save_in_place_of_histories(key: &str, value: &str) -> Option<String> {
 
 /// Keeps later changes to a lab step or an open definition in memory while a copy is unsaved.
 pub(crate) fn hold_back(key: &str) {
-    if is_original(key) && has_unsaved(is_copy) {
-        HELD_BACK.with_borrow_mut(|held| held.insert(key.to_owned()));
+    let is_original = matches!(Key::parse(key).kind, Kind::Step | Kind::OpenDefinition);
+    if is_original && has_unsaved(|key| key.is_copy()) {
+        HELD_BACK.with_borrow_mut(|held| held.insert(stored_key(key)));
+    }
+}
+
+/// Copies a value that cannot be read, because a newer release may have written it. The value is
+/// not overwritten until its copy is saved.
+pub(crate) fn keep_unreadable(key: &str, text: &str) {
+    let copy = keys::unreadable(key, text, read);
+    write(&copy, Some(text));
+    if !is_saved(&copy) {
+        HELD_BACK.with_borrow_mut(|held| held.insert(stored_key(key)));
     }
 }
 
@@ -109,21 +121,22 @@ fn retry(key: &str) -> bool {
 
 fn write_to_memory(key: &str, value: Option<&str>) {
     let base = load_from_storage(key);
+    let was_saved = is_saved(key);
     UNSAVED.with_borrow_mut(|unsaved| {
         if base.as_deref() == value {
-            unsaved.remove(key);
+            unsaved.remove(&stored_key(key));
         } else {
-            unsaved.insert(key.to_owned(), UnsavedChange { base, value: value.map(str::to_owned) });
+            let change = UnsavedChange { base, value: value.map(str::to_owned) };
+            unsaved.insert(stored_key(key), change);
         }
     });
-    update_unload_guard();
+    if was_saved != is_saved(key) {
+        update_unload_guard();
+    }
 }
 
 fn update_unload_guard() {
     let is_needed = has_unsaved_work();
-    if is_needed == UNLOAD_GUARD.with_borrow(Option::is_some) {
-        return;
-    }
     UNLOAD_GUARD.set(is_needed.then(|| {
         let options = EventListenerOptions::enable_prevent_default();
         let ask = web_sys::Event::prevent_default;
@@ -147,66 +160,82 @@ pub(crate) fn write_all(changes: &[(String, Option<String>)]) {
     }
 }
 
-/// Moves the tab to a student's space. Unsaved changes stay with the student who made them.
-pub(crate) fn enter_space(space: Space, is_confirmed: bool) {
-    let rename = |key: &str| translate(key, storage::space(), space);
-    UNSAVED.set(UNSAVED.take().into_iter().map(|(key, change)| (rename(&key), change)).collect());
-    HELD_BACK.set(HELD_BACK.take().iter().map(|key| rename(key)).collect());
-    storage::set_space(space, is_confirmed);
-}
-
 /// True if another tab has stored a value since this tab's unsaved change.
 fn is_outdated(key: &str) -> bool {
+    let key = stored_key(key);
     UNSAVED.with_borrow(|unsaved| {
-        unsaved.get(key).is_some_and(|change| change.base != load_from_storage(key))
+        unsaved.get(&key).is_some_and(|change| change.base != load_shared(&key))
     })
 }
 
-/// Lets another tab's value take the place of an unsaved change. Answers, definitions and decisions
-/// move to a [`RESTORED`] key, where their pages and backups find them.
+/// True for answers, definitions and decisions, whose pages merge the changes of several tabs.
+const fn is_merged(key: Key) -> bool {
+    matches!(
+        key.kind,
+        Kind::Work | Kind::OpenDefinition | Kind::ShelvedDefinition | Kind::Decisions
+    )
+}
+
+/// Lets another tab's value take the place of an unsaved change. If the two can be merged, the
+/// change waits for that in a parcel.
 pub(crate) fn set_aside_if_outdated(key: &str) {
     if !is_outdated(key) {
         return;
     }
-    let value = UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(key)?.value);
-    if can_be_set_aside(key) {
-        let mut aside = format!("{RESTORED}{key}");
-        while read(&aside).is_some() {
-            aside.insert_str(0, RESTORED);
-        }
-        write_to_memory(&aside, value.as_deref());
+    let value = UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(&stored_key(key))?.value);
+    let key = Key::parse(key);
+    if let Some(value) = value.filter(|_| is_merged(key)) {
+        let prefix = if key.owner == Owner::Student { PARCEL } else { TEACHERS_PARCEL };
+        let parcel = format!("{prefix}{:08x}", random_seed());
+        let space = storage::space();
+        let parcel = keys::translate(&parcel, key.space.unwrap_or(space), space);
+        write_to_memory(&parcel, Some(&format!("{{{}:{}}}", quoted(key.plain), quoted(&value))));
     }
     update_unload_guard();
 }
 
-fn unsaved_keys(matches: fn(&str) -> bool) -> Vec<String> {
-    UNSAVED.with_borrow(|unsaved| unsaved.keys().filter(|key| matches(key)).cloned().collect())
+/// Returns a text as a JSON string.
+pub(crate) fn quoted(text: &str) -> String {
+    JSON::stringify(&text.into()).map_or_default(String::from)
+}
+
+fn unsaved_keys(matches: fn(Key) -> bool) -> Vec<String> {
+    let mut keys =
+        UNSAVED.with_borrow(|unsaved| Vec::from_iter(unsaved.keys().map(|key| visible_key(key))));
+    keys.retain(|key| matches(Key::parse(key)));
+    keys
 }
 
 /// Returns false if a reload would lose the value.
 pub(crate) fn is_saved(key: &str) -> bool {
-    UNSAVED.with_borrow(|unsaved| !unsaved.contains_key(key))
+    UNSAVED.with_borrow(|unsaved| !unsaved.contains_key(&stored_key(key)))
 }
 
 /// True if a reload would lose a value whose key matches.
-pub(crate) fn has_unsaved(matches: fn(&str) -> bool) -> bool {
-    UNSAVED.with_borrow(|unsaved| unsaved.keys().any(|key| matches(key)))
+pub(crate) fn has_unsaved(matches: fn(Key) -> bool) -> bool {
+    !unsaved_keys(matches).is_empty()
 }
 
 /// True if a reload would lose more than a version history.
 pub(crate) fn has_unsaved_work() -> bool {
-    has_unsaved(|key| !key.starts_with(HISTORY))
+    has_unsaved(|key| key.kind != Kind::History)
 }
 
-/// Returns the values whose keys match, including the unsaved ones.
-pub(crate) fn read_all(matches: fn(&str) -> bool) -> BTreeMap<String, String> {
-    for key in unsaved_keys(can_be_set_aside) {
+/// Returns the keys that match, including those of unsaved values.
+pub(crate) fn keys(matches: fn(Key) -> bool) -> Vec<String> {
+    for key in unsaved_keys(is_merged) {
         set_aside_if_outdated(&key);
     }
     let mut keys = storage_keys();
-    keys.extend(unsaved_keys(matches));
+    keys.retain(|key| matches(Key::parse(key)) && is_saved(key));
+    keys.extend(unsaved_keys(matches).into_iter().filter(|key| read(key).is_some()));
+    keys
+}
+
+/// Returns the values whose keys match, including the unsaved ones.
+pub(crate) fn read_all(matches: fn(Key) -> bool) -> BTreeMap<String, String> {
     let mut values = BTreeMap::new();
-    for key in keys.into_iter().filter(|key| matches(key)) {
+    for key in keys(matches) {
         if let Some(value) = read(&key) {
             values.insert(key, value);
         }

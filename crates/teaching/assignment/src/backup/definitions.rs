@@ -31,7 +31,11 @@ pub fn superseded_definitions(documents: &Documents) -> Vec<Assignment> {
 }
 
 fn shelved(documents: &Documents) -> impl Iterator<Item = Assignment> {
-    documents.keys().filter(|key| keys::is_shelved(key)).filter_map(|key| read(documents, key))
+    documents.keys().filter(|key| is_shelved(key)).filter_map(|key| read(documents, key))
+}
+
+fn is_shelved(key: &str) -> bool {
+    keys::Key::parse(key).kind == keys::Kind::ShelvedDefinition
 }
 
 fn read(documents: &Documents, key: &str) -> Option<Assignment> {
@@ -85,7 +89,7 @@ impl Merger<'_> {
         if imported.is_blank() {
             return Some(());
         }
-        if keys::is_shelved(key) {
+        if is_shelved(key) {
             self.shelve(&imported);
         } else if let Some(stored) = self.documents.get(key) {
             Assignment::read(stored).ok()?;
@@ -162,7 +166,7 @@ impl Merger<'_> {
 
     fn shelve(&mut self, assignment: &Assignment) {
         let text = assignment.to_file();
-        if !self.documents.iter().any(|(key, stored)| *stored == text && keys::is_shelved(key)) {
+        if !self.documents.iter().any(|(key, stored)| *stored == text && is_shelved(key)) {
             self.documents.insert(shelf_key(assignment), text);
             if !self.result.shelved.contains(&assignment.title) {
                 self.result.shelved.push(assignment.title.clone());

@@ -27,7 +27,7 @@ use crate::student_copy::digest;
 use crate::{Answer, Assignment, Progress, StudentCopy, upgrade};
 pub use code::StepCode;
 pub use definitions::{shelf_key, superseded_definitions};
-use keys::Kind;
+use keys::{Key, Kind};
 pub use versions::record_versions;
 pub use work::progress_file;
 
@@ -146,14 +146,18 @@ pub fn merge(local: &Documents, file: &Documents, choices: &Choices, salt: Salt)
     };
     merger.latest_definitions();
     for (key, text) in file {
-        let outcome = match keys::kind(key) {
-            Some(Kind::Work) => merger.work(key.trim_start_matches(keys::RESTORED), text),
-            Some(Kind::Definition) => merger.definition(key, text),
-            Some(Kind::Decisions) => {
-                merger.decisions(key.trim_start_matches(keys::RESTORED), text, local)
+        let name = key.trim_start_matches(keys::RESTORED);
+        let outcome = match Key::parse(name).kind {
+            Kind::Work => merger.work(name, text),
+            Kind::OpenDefinition | Kind::ShelvedDefinition => merger.definition(key, text),
+            Kind::Decisions => merger.decisions(name, text, local),
+            Kind::List => merger.list(name, text),
+            // These keep waiting, now in this browser.
+            Kind::Parcel | Kind::Unreadable => {
+                merger.documents.entry(key.clone()).or_insert_with(|| text.clone());
+                continue;
             }
-            Some(Kind::List) => merger.list(key, text),
-            Some(Kind::Code) | None => continue,
+            _ => continue,
         };
         if outcome.is_none() {
             merger.result.unreadable.push(key.clone());
@@ -172,7 +176,10 @@ pub(crate) fn changes(old: &Documents, new: Documents) -> Vec<Change> {
     let written = new.into_iter().filter(|(key, text)| old.get(key) != Some(text));
     changes.extend(written.map(|(key, text)| (key, Some(text))));
     // A history that is saved without its document would make the old value look like an edit.
-    changes.sort_by_key(|(key, _)| (!keys::is_copy(key), key.starts_with(keys::HISTORY)));
+    changes.sort_by_key(|(key, _)| {
+        let key = Key::parse(key);
+        (!key.is_copy(), key.kind == Kind::History)
+    });
     changes
 }
 

@@ -1,7 +1,8 @@
 //! Merges a student's work on an assignment.
 
+use super::keys::{Key, Kind};
 use super::versions::Slot;
-use super::{Difference, Documents, Merger, Pair, Side, StepCode, keys};
+use super::{Difference, Documents, Merger, Pair, Side, StepCode};
 use crate::ancestry::{Ancestry, History, Salt};
 use crate::outline::ItemOutline;
 use crate::student_copy::digest;
@@ -30,8 +31,10 @@ fn code_of(work: &Progress, documents: &Documents) -> Documents {
 /// Returns the file's documents, together with those that its progress files enclose.
 pub(super) fn with_enclosed_code(file: &Documents) -> Documents {
     let mut documents = Documents::new();
-    for (_, text) in file.iter().filter(|(key, _)| keys::kind(key) == Some(keys::Kind::Work)) {
-        if let Ok(work) = Progress::read(text) {
+    for (key, text) in file {
+        if Key::parse(key).kind == Kind::Work
+            && let Ok(work) = Progress::read(text)
+        {
             documents.extend(code_of(&work, &work.code));
         }
     }
@@ -98,6 +101,9 @@ impl Merger<'_> {
         if ids[0] == ids[1] || ids.iter().any(String::is_empty) {
             self.identity(key, &mut local, &imported);
             self.answers(key, &mut local, &imported);
+            for (item, answer) in imported.earlier_answers {
+                local.earlier_answers.entry(item).or_insert(answer);
+            }
         } else {
             self.choose_student(key, &mut local, imported);
         }
@@ -147,6 +153,7 @@ impl Merger<'_> {
         if side == Side::File {
             local.submission = imported.submission;
             local.changed_items = imported.changed_items;
+            local.earlier_answers = imported.earlier_answers;
             local.history.student_id = imported.history.student_id;
             local.history.name = imported.history.name;
             local.history.answers = imported.history.answers;

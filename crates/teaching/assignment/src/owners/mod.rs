@@ -8,14 +8,14 @@
 //! owner's page [merges](crate::backup::merge) like a file.
 
 mod parcel;
+mod settle;
 
 use std::collections::BTreeMap;
 
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::Progress;
-use crate::backup::keys::{self, Space};
+use crate::backup::keys::{self, Key, Kind, Owner, Space};
 use crate::backup::{Change, Documents, changes};
 use crate::submission::normalize_id;
 pub use parcel::{Contents, Parcel};
@@ -40,19 +40,26 @@ pub struct Students {
 
 /// The documents of all students. The methods edit this copy, and [`Self::changes`] saves it.
 pub struct Owners {
-    /// The documents as they were read, and the space whose plain keys they have.
-    stored: (Documents, Space),
+    /// The documents as they were read.
+    stored: Documents,
     here: Space,
     latest: Space,
     students: Students,
+    /// The documents of each space, under plain keys.
     spaces: BTreeMap<Space, Documents>,
-    parcels: Vec<Parcel>,
+    /// The documents that are in no space.
+    shared: Documents,
 }
 
 impl Student {
     /// True if this is the student's ID, however it is formatted.
     pub fn has_id(&self, id: &str) -> bool {
         normalize_id(&self.id) == normalize_id(id)
+    }
+
+    /// True if this is the student's name, apart from case and surrounding spaces.
+    pub fn has_name(&self, name: &str) -> bool {
+        self.name.trim().to_lowercase() == name.trim().to_lowercase()
     }
 
     /// The name and the ID, or only the ID if there is no name.
@@ -69,27 +76,10 @@ pub fn is_id(text: &str) -> bool {
     !normalize_id(text).is_empty()
 }
 
-fn read_json<T: DeserializeOwned + Default>(text: Option<&str>) -> T {
-    text.and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default()
-}
-
-/// Adds a value to `documents`. An unchanged value keeps its stored text, even if that is damaged.
-fn write_json<T>(documents: &mut Documents, stored: &Documents, key: &str, value: &T)
-where
-    T: Serialize + DeserializeOwned + Default + PartialEq,
-{
-    let old = stored.get(key);
-    if read_json::<T>(old.map(String::as_str)) == *value {
-        documents.extend(old.map(|text| (key.to_owned(), text.clone())));
-    } else if *value != T::default() {
-        documents.insert(key.to_owned(), serde_json::to_string(value).unwrap_or_default());
-    }
-}
-
 impl Students {
     /// Parses the stored document. If it is damaged, [`Owners::settle`] finds the students again.
     pub fn read(text: Option<&str>) -> Self {
-        read_json(text)
+        text.and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default()
     }
 
     /// True if nobody has entered an ID.
@@ -110,9 +100,24 @@ impl Students {
 
 /// The readable assignments among a space's documents, with their keys.
 fn assignments(documents: &Documents) -> Vec<(String, Progress)> {
-    let is_work = |key: &str| key.trim_start_matches(keys::RESTORED).starts_with(keys::WORK);
-    let work = documents.iter().filter(|(key, _)| is_work(key) && keys::is_personal(key));
+    let is_work = |key: &str| {
+        Key::parse(key.trim_start_matches(keys::RESTORED)).is(Kind::Work, Owner::Student)
+    };
+    let work = documents.iter().filter(|(key, _)| is_work(key));
     work.filter_map(|(key, text)| Some((key.clone(), Progress::read(text).ok()?))).collect()
+}
+
+/// Writes a student's ID and name into a space's assignments, including those in its parcels.
+fn relabel(documents: &mut Documents, student: &Student) {
+    for mut waiting in parcel::take_all(documents) {
+        relabel(&mut waiting, student);
+        parcel::add(documents, keys::PARCEL, &waiting);
+    }
+    for (key, mut work) in assignments(documents) {
+        work.submission.set_student_id(&work.copy, &student.id);
+        work.submission.name.clone_from(&student.name);
+        documents.insert(key, work.write());
+    }
 }
 
 /// Returns the students whose assignments are among the documents, the latest to submit last.
@@ -136,25 +141,27 @@ pub fn students_in(documents: &Documents) -> Vec<Student> {
 }
 
 impl Owners {
-    /// Reads the documents whose keys [concern owners](keys::concerns_owners), as they are
-    /// [seen](keys::translate) from the space `here`.
-    pub fn read(mut documents: Documents, here: Space) -> Self {
-        documents.retain(|key, _| keys::concerns_owners(key));
+    /// True if [`Self::read`] needs the document with this key.
+    pub fn needs(key: Key) -> bool {
+        key.owner != Owner::Teacher || key.is(Kind::Parcel, Owner::Teacher)
+    }
+
+    /// Reads documents under their keys in storage, for a tab that works in the space `here`.
+    pub fn read(mut stored: Documents, here: Space) -> Self {
+        stored.retain(|key, _| Self::needs(Key::parse(key)));
         let mut spaces = BTreeMap::<Space, Documents>::new();
-        for (key, text) in &documents {
-            if let Some((space, plain)) = keys::locate(key, here) {
-                spaces.entry(space).or_default().insert(plain.to_owned(), text.clone());
-            }
+        let mut shared = Documents::new();
+        for (key, text) in &stored {
+            let Key { owner, space, plain, .. } = Key::parse(key);
+            let documents = match owner {
+                Owner::Student => spaces.entry(space.unwrap_or(0)).or_default(),
+                Owner::Teacher | Owner::Browser => &mut shared,
+            };
+            documents.insert(plain.to_owned(), text.clone());
         }
-        let get = |key| documents.get(key).map(String::as_str);
-        Self {
-            here,
-            latest: read_json(get(keys::LATEST_SPACE)),
-            students: Students::read(get(keys::STUDENTS)),
-            spaces,
-            parcels: Parcel::read_all(get(keys::PARCELS)),
-            stored: (documents, here),
-        }
+        let latest = shared.remove(keys::LATEST_SPACE).and_then(|text| text.parse().ok());
+        let students = Students::read(shared.get(keys::STUDENTS).map(String::as_str));
+        Self { stored, here, latest: latest.unwrap_or(0), students, spaces, shared }
     }
 
     /// The space in which the tab must continue once it has applied the changes.
@@ -167,171 +174,103 @@ impl Owners {
         self.students.owner(self.here)
     }
 
-    /// Returns the changes, with keys like those that were read. It is safe to stop when the
-    /// storage is full, because a document is deleted only after its copy has been written.
+    /// Returns the changes, under their keys in storage. It is safe to stop when the storage is
+    /// full, because a document is deleted only after its copy has been written.
     pub fn changes(&self) -> Vec<Change> {
-        let (stored, viewpoint) = &self.stored;
-        let mut documents = Documents::new();
+        let mut documents = self.shared.clone();
         for (space, own) in &self.spaces {
-            let rename = |key| keys::translate(key, *space, *viewpoint);
+            let rename = |key| keys::translate(key, *space, 0);
             documents.extend(own.iter().map(|(key, text)| (rename(key), text.clone())));
         }
-        write_json(&mut documents, stored, keys::STUDENTS, &self.students);
-        write_json(&mut documents, stored, keys::PARCELS, &self.parcels);
-        write_json(&mut documents, stored, keys::LATEST_SPACE, &self.latest);
+        if self.latest != 0 {
+            documents.insert(keys::LATEST_SPACE.into(), self.latest.to_string());
+        }
+        self.write_students(&mut documents);
 
-        let mut changes = changes(stored, documents);
-        changes.sort_by_key(|(key, text)| match text {
+        let mut changes = changes(&self.stored, documents);
+        changes.sort_by_key(|(key, text)| match Key::parse(key) {
+            _ if text.is_none() => 3,
+            // A teacher's parcel changes only by losing the students' documents.
+            Key { owner: Owner::Teacher, .. } => 3,
             // A parcel may hold the only other copy of code that an assignment is about to lose.
-            Some(_) if key == keys::PARCELS => 0,
-            Some(_) if keys::locate(key, 0).is_some() => 1,
-            Some(_) => 2,
-            None => 3,
+            Key { kind: Kind::Parcel | Kind::Unreadable, .. } => 0,
+            Key { owner: Owner::Student, .. } => 1,
+            Key { owner: Owner::Browser, .. } => 2,
         });
         changes
     }
 
-    /// Gives stored work to its owners. Releases up to 1.10 kept everyone's work in one space.
-    pub fn settle(&mut self) {
-        for space in Vec::from_iter(self.spaces.keys().copied()) {
-            let found = students_in(&self.spaces[&space]);
-            if let Some(owner) = self.students.owner(space).cloned() {
-                if found.iter().any(|student| !owner.has_id(&student.id)) {
-                    self.move_out_others(&owner);
-                }
-            } else if self.students.is_empty() && found.len() == 1 {
-                self.students.students.push(Student { space, ..found[0].clone() });
-            } else if !found.is_empty() || ![self.here, self.latest].contains(&space) {
-                let documents = self.spaces.remove(&space).unwrap_or_default();
-                let rest = self.distribute(documents);
-                self.spaces.insert(space, rest);
-                if let Some(last) = found.last().filter(|_| space == self.here) {
-                    self.switch_to(&last.id);
-                }
-            }
+    fn write_students(&self, documents: &mut Documents) {
+        let old = self.stored.get(keys::STUDENTS).map(String::as_str);
+        if Students::read(old) == self.students {
+            return;
         }
+        if let Some(old) = old.filter(|text| serde_json::from_str::<Students>(text).is_err()) {
+            let key = keys::unreadable(keys::STUDENTS, old, |key| documents.get(key).cloned());
+            documents.insert(key, old.to_owned());
+        }
+        let text = serde_json::to_string(&self.students).unwrap_or_default();
+        documents.insert(keys::STUDENTS.into(), text);
     }
 
-    fn move_out_others(&mut self, owner: &Student) {
-        let own = self.spaces.entry(owner.space).or_default();
-        let mut others = Documents::new();
-        for (key, work) in assignments(own) {
-            let id = &work.submission.student_id;
-            if is_id(id) && !owner.has_id(id) {
-                others.extend(own.remove_entry(&key));
-            }
-        }
-        self.distribute(others);
-    }
-
-    /// Gives each assignment among several students' documents to the student who is named in it.
-    /// All code and other work waits to be claimed. Returns the documents that are none of these.
-    pub fn distribute(&mut self, mut documents: Documents) -> Documents {
-        let found = students_in(&documents);
-        let (work, unowned) = parcel::separate(&mut documents);
-        for parcel in unowned {
-            self.add_parcel(parcel);
-        }
-        for (index, student) in found.iter().cloned().enumerate() {
-            // An assignment that was only opened stays in the latest student's list.
-            let is_own = |id: &str| student.has_id(id) || (!is_id(id) && index + 1 == found.len());
-            let own = work.iter().filter(|(_, work)| is_own(&work.submission.student_id));
-            let own = Documents::from_iter(own.map(|(key, work)| (key.clone(), work.write())));
-            if let Some(known) = self.students.find(&student.id) {
-                self.add_parcel(Parcel { owner: Some(known.space), documents: own });
-            } else {
-                let space = self.new_space();
-                self.spaces.insert(space, own);
-                self.students.students.push(Student { space, ..student });
-            }
-        }
-        documents
-    }
-
-    /// Returns to their owners the documents that were set aside from storage, and returns those
-    /// that are not personal.
-    pub fn recover(&mut self, mut stored: Documents) -> Documents {
-        let earlier = Self::read(stored.clone(), 0);
-        let parcels = earlier.parcels.into_iter().map(|parcel| parcel.documents);
-        for documents in earlier.spaces.into_values().chain(parcels) {
-            self.distribute(documents);
-        }
-        stored.retain(|key, _| !keys::concerns_owners(key));
-        stored
-    }
-
-    /// Continues as the student with this ID. Work that was done here without an ID goes to them.
-    pub fn enter(&mut self, id: &str) {
-        if self.student().is_none() {
-            self.correct_id(id);
+    /// Continues as the student with this ID. Only a new student gets the name, and any work that
+    /// was done here without an ID.
+    pub fn enter(&mut self, id: &str, name: &str) {
+        if let Some(known) = self.students.find(id) {
+            self.here = known.space;
         } else {
-            self.switch_to(id);
-        }
-    }
-
-    fn switch_to(&mut self, id: &str) {
-        if let Some(student) = self.students.find(id) {
-            self.here = student.space;
-        } else {
-            self.here = self.new_space();
-            self.add_student(id);
+            if self.student().is_some() {
+                self.here = self.new_space();
+            }
+            let student = Student { id: id.trim().into(), name: name.into(), space: self.here };
+            relabel(self.spaces.entry(self.here).or_default(), &student);
+            self.students.students.push(student);
         }
         self.latest = self.here;
     }
 
-    /// Puts all work of this tab's student under another ID, where it joins any existing work.
-    /// After a blank ID, the work has no owner again.
-    pub fn correct_id(&mut self, id: &str) {
-        let here = self.here;
-        let waiting = self.parcels.iter_mut().filter(|parcel| parcel.owner == Some(here));
-        let waiting = waiting.map(|parcel| &mut parcel.documents);
-        for documents in self.spaces.get_mut(&here).into_iter().chain(waiting) {
-            for (key, mut work) in assignments(documents) {
-                work.submission.set_student_id(&work.copy, id);
-                documents.insert(key, work.write());
-            }
+    /// Gives this tab's student another ID or name. If that ID is another student's, the work joins
+    /// theirs, and their name stays.
+    pub fn move_work(&mut self, id: &str, name: &str) {
+        let source = self.here;
+        self.students.students.retain(|student| student.space != source);
+        self.enter(id, name);
+        if self.here != source {
+            let documents = self.spaces.remove(&source).unwrap_or_default();
+            self.receive(documents);
         }
-
-        let other = self.students.find(id).map(|student| student.space).filter(|it| *it != here);
-        if let Some(other) = other {
-            self.students.students.retain(|student| student.space != here);
-            for parcel in self.parcels.iter_mut().filter(|parcel| parcel.owner == Some(here)) {
-                parcel.owner = Some(other);
-            }
-            let documents = self.spaces.remove(&here).unwrap_or_default();
-            self.add_parcel(Parcel { owner: Some(other), documents });
-            self.here = other;
-        } else if !is_id(id) {
-            self.students.students.retain(|student| student.space != here);
-        } else if let Some(student) = self.student_mut() {
-            id.trim().clone_into(&mut student.id);
-        } else {
-            self.add_student(id);
-        }
-        self.latest = self.here;
     }
 
-    /// True if [`Self::correct_id`] would discard the solution of an exercise that has variants.
+    /// Like [`Self::move_work`], but the previous ID keeps its work and its name.
+    pub fn copy_work(&mut self, id: &str, name: &str) {
+        let source = self.here;
+        self.enter(id, name);
+        if self.here != source {
+            self.receive(self.spaces.get(&source).cloned().unwrap_or_default());
+        }
+    }
+
+    fn receive(&mut self, mut documents: Documents) {
+        if let Some(student) = self.student() {
+            relabel(&mut documents, student);
+        }
+        self.deliver(self.here, documents);
+    }
+
+    /// True if a change of the ID would discard the solution of an exercise that has variants.
     pub fn would_discard_solutions(&self, id: &str) -> bool {
         let mut work = self.spaces.get(&self.here).into_iter().flat_map(assignments);
         work.any(|(_, work)| work.submission.would_discard_solutions(&work.copy, id))
-    }
-
-    /// Sets the name with which this student's next assignments start.
-    pub fn set_name(&mut self, name: &str) {
-        if let Some(student) = self.student_mut() {
-            name.clone_into(&mut student.name);
-        }
     }
 
     /// Forgets this tab's student if they have no work left. Their blank assignments stay listed.
     pub fn forget_if_empty(&mut self) {
         let here = self.here;
         let mut own = self.spaces.get(&here).cloned().unwrap_or_default();
-        let (work, parcels) = parcel::separate(&mut own);
-        let has_work = !parcels.is_empty()
-            || work.iter().any(|(_, work)| parcel::has_answers(work))
-            || self.parcels.iter().any(|parcel| parcel.owner == Some(here));
+        let (work, pieces) = parcel::separate(&mut own);
+        let has_work = !own.is_empty()
+            || !pieces.is_empty()
+            || work.iter().any(|(_, work)| work.has_answers());
         if has_work || self.student().is_none() {
             return;
         }
@@ -346,34 +285,30 @@ impl Owners {
         self.spaces.insert(self.here, own);
     }
 
-    /// Gives a parcel without an owner to this tab's student.
+    /// Gives an unclaimed parcel to this tab's student. No other parcel can be claimed.
     pub fn claim(&mut self, claimed: &Parcel) {
-        for parcel in self.parcels.iter_mut().filter(|parcel| *parcel == claimed) {
-            parcel.owner.get_or_insert(self.here);
+        if Key::parse(&claimed.key).owner == Owner::Browser
+            && self.shared.remove(&claimed.key).is_some()
+        {
+            parcel::add(
+                self.spaces.entry(self.here).or_default(),
+                keys::PARCEL,
+                &claimed.documents,
+            );
         }
     }
 
-    /// Deletes a parcel, once its documents have been merged and saved.
-    pub fn remove_parcel(&mut self, merged: &Parcel) {
-        self.parcels.retain(|parcel| parcel != merged);
-    }
-
-    fn add_parcel(&mut self, parcel: Parcel) {
-        if !parcel.documents.is_empty() && !self.parcels.contains(&parcel) {
-            self.parcels.push(parcel);
+    /// Adds documents to a space. Unless it is empty, they wait there as a parcel.
+    fn deliver(&mut self, space: Space, mut documents: Documents) {
+        let own = self.spaces.entry(space).or_default();
+        if own.is_empty() {
+            *own = documents;
+            return;
         }
-    }
-
-    fn add_student(&mut self, id: &str) {
-        // The student may have entered the name before the ID.
-        let named = self.spaces.get(&self.here).and_then(|own| students_in(own).pop());
-        let name = named.map_or_default(|student| student.name);
-        let student = Student { id: id.trim().to_owned(), name, space: self.here };
-        self.students.students.push(student);
-    }
-
-    fn student_mut(&mut self) -> Option<&mut Student> {
-        self.students.students.iter_mut().find(|student| student.space == self.here)
+        for waiting in parcel::take_all(&mut documents) {
+            parcel::add(own, keys::PARCEL, &waiting);
+        }
+        parcel::add(own, keys::PARCEL, &documents);
     }
 
     fn new_space(&mut self) -> Space {

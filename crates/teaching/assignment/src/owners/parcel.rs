@@ -1,20 +1,19 @@
-//! Work that is in no student's space, and how shared documents are divided into such pieces.
+//! Displaced work, and how the documents of unknown students are divided into such pieces.
 
-use serde::{Deserialize, Serialize};
-
-use super::{assignments, is_id, read_json};
+use super::{assignments, is_id};
 use crate::Progress;
 use crate::backup::Documents;
 use crate::backup::keys::{
-    self, DRAFT, DRAFT_RUN, FINISHED, HISTORY, RESULTS, STEP, STEP_PASSED, Space,
+    DRAFT, DRAFT_RUN, FINISHED, HISTORY, Key, Kind, RESTORED, RESULTS, STEP, STEP_PASSED,
 };
+use crate::student_copy::digest;
 
-/// Documents that wait to be merged into a student's work.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+/// Documents that wait to be merged. Each parcel is stored as a JSON object, under its own key.
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parcel {
-    /// The student's space, or `None` until a student claims the parcel.
-    pub owner: Option<Space>,
-    /// The documents, under plain keys.
+    /// The key, which tells whose the parcel is.
+    pub key: String,
+    /// The documents.
     pub documents: Documents,
 }
 
@@ -32,9 +31,21 @@ pub enum Contents<'a> {
 }
 
 impl Parcel {
-    /// Parses the document under [`keys::PARCELS`].
-    pub fn read_all(text: Option<&str>) -> Vec<Self> {
-        read_json(text)
+    /// Returns the readable parcels among stored documents.
+    pub fn read_all(stored: &Documents) -> Vec<Self> {
+        stored.iter().filter_map(|(key, text)| Self::read(key, text)).collect()
+    }
+
+    fn read(key: &str, text: &str) -> Option<Self> {
+        if Key::parse(key).kind != Kind::Parcel {
+            return None;
+        }
+        let documents = if key.starts_with(RESTORED) {
+            Documents::from([(key.trim_start_matches(RESTORED).to_owned(), text.to_owned())])
+        } else {
+            serde_json::from_str(text).ok()?
+        };
+        Some(Self { key: key.to_owned(), documents })
     }
 
     /// Describes a parcel without an owner.
@@ -55,14 +66,31 @@ impl Parcel {
     }
 }
 
-pub(super) fn has_answers(work: &Progress) -> bool {
-    work.submission.answers.values().any(|answer| !answer.is_empty())
+/// Adds a parcel of `documents` to `stored`. Its key is a hash, so repeating this adds nothing.
+pub(super) fn add(stored: &mut Documents, prefix: &str, documents: &Documents) {
+    if !documents.is_empty() {
+        stored.insert(format!("{prefix}{:016x}", digest(documents)), write(documents));
+    }
 }
 
-/// Takes the personal documents out of `documents`, except for unreadable ones. Returns the
+pub(super) fn write(documents: &Documents) -> String {
+    serde_json::to_string(documents).unwrap_or_default()
+}
+
+/// Removes the readable parcels from `stored`, and returns their documents.
+pub(super) fn take_all(stored: &mut Documents) -> Vec<Documents> {
+    let mut taken = Vec::new();
+    for parcel in Parcel::read_all(stored) {
+        stored.remove(&parcel.key);
+        taken.push(parcel.documents);
+    }
+    taken
+}
+
+/// Takes a space's documents out of `documents`, except for unreadable ones. Returns the
 /// assignments that are blank or have a student ID, without their code, and all other work in
-/// parcels.
-pub(super) fn separate(documents: &mut Documents) -> (Vec<(String, Progress)>, Vec<Parcel>) {
+/// pieces that students can claim.
+pub(super) fn separate(documents: &mut Documents) -> (Vec<(String, Progress)>, Vec<Documents>) {
     let mut pieces = Vec::new();
 
     // The latest code and the code that passed may be by different students.
@@ -79,7 +107,7 @@ pub(super) fn separate(documents: &mut Documents) -> (Vec<(String, Progress)>, V
                 programs.add(step, &answer.source, answer.finished);
             }
         }
-        if is_id(&work.submission.student_id) || !has_answers(&work) {
+        if is_id(&work.submission.student_id) || !work.has_answers() {
             owned.push((key, work));
         } else {
             pieces.push(Documents::from([(key, work.write())]));
@@ -103,9 +131,11 @@ pub(super) fn separate(documents: &mut Documents) -> (Vec<(String, Progress)>, V
     }
     pieces.push(take(&[FINISHED.into(), RESULTS.into()]));
 
-    documents.retain(|key, _| !keys::is_personal(key) || key.contains(keys::WORK));
-    let pieces = pieces.into_iter().filter(|documents| !documents.is_empty());
-    (owned, pieces.map(|documents| Parcel { owner: None, documents }).collect())
+    documents.retain(|key, _| {
+        matches!(Key::parse(key).kind, Kind::Work | Kind::Parcel | Kind::Unreadable)
+    });
+    pieces.retain(|piece| !piece.is_empty());
+    (owned, pieces)
 }
 
 /// The different programs for lab steps.

@@ -8,6 +8,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_stat
 use super::{draft, ready_made, sharing};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::documents::use_documents;
+use crate::pages::assignment::export::teachers_button;
 use crate::pages::assignment::shelf::{self, Shelf};
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button, form_button};
@@ -66,6 +67,7 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
                 accept=".toml,.txt,text/plain"
                 {onchoose} />
             { form_button("", tr!(language, "Save assignment definition"), draft::save_file) }
+            { teachers_button(language) }
             if let State::Failed(message) = &*state {
                 { alert(Some(message)) }
             }

@@ -7,7 +7,7 @@ use yew::{Html, html};
 
 use super::draft;
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
-use crate::pages::assignment::view::button;
+use crate::pages::assignment::view::{alert, button};
 
 /// Returns the storage slot whose last element is the title and fingerprint of the version that
 /// students may have. The list is empty if the assignment has never been shared.
@@ -37,10 +37,31 @@ pub(super) fn duplicate(assignment: &Assignment) -> Assignment {
     Assignment { id: draft::empty().id, ..assignment.clone() }
 }
 
-/// Asks whether the draft is a correction, if it has changed since it was shared. Without an ID,
-/// the title identifies the assignment, so there is nothing to ask.
+/// A handwritten definition may lack an ID, and only the teacher knows whether students have it.
+fn id_question(assignment: &Assignment, language: Language) -> Option<Html> {
+    let error = assignment.check_id().err()?;
+    let set_id = |id: String| move || draft::slot().update(|draft| draft.id.clone_from(&id));
+    let keep_title = set_id(assignment.effective_id().to_owned());
+    let take_new_id = set_id(assignment.suggested_id());
+    Some(html! {
+        <div class="field-stack">
+            { alert(Some(error.render(language))) }
+            <p>{ tr!(language, "Either button adds its line. Then save the definition again.") }</p>
+            <div class="buttons">
+                { button("", tr!(language, "I have shared it before"), keep_title) }
+                { button("", tr!(language, "It is a new assignment"), take_new_id) }
+            </div>
+        </div>
+    })
+}
+
+/// Asks for a missing ID, or whether the draft is a correction, if it has changed since it was
+/// shared.
 pub(super) fn question(assignment: &Assignment, language: Language) -> Option<Html> {
-    let shared = slot(assignment).get().filter(|_| !assignment.id.trim().is_empty())?;
+    if let Some(question) = id_question(assignment, language) {
+        return Some(question);
+    }
+    let shared = slot(assignment).get()?;
     let (title, _) = shared.last().filter(|it| it.1 != fingerprint(&assignment.to_file()))?;
     let share_new = || draft::slot().set(duplicate(&draft::get()));
     let share_correction = || mark_shared(&draft::get());

@@ -132,13 +132,11 @@ impl GradebookHandle {
     /// Applies the decisions that another tab or an import has stored.
     pub(super) fn catch_up(&self) {
         let mut stored = load(&self.decisions);
-        let unsaved = self.decisions.restored();
-        if !unsaved.is_saved() {
+        if let Some(unsaved) = self.decisions.take_displaced() {
             // Both tabs may have edited the same version, so each edit needs its own.
-            let mut edits = load(&unsaved);
+            let mut edits = unsaved.into_iter().collect();
             record_decisions(&mut edits, random_seed());
             merge_backup(&mut stored, &edits, false, random_seed());
-            unsaved.remove();
             self.decisions.set(stored.clone().into_iter().collect());
         }
         let applied = self.applied.replace(stored.clone());

@@ -50,7 +50,7 @@ pub(super) fn GradebookPage() -> Html {
     let has_grader = use_chunk((!is_empty).then_some(UiChunk::Grading), Priority::Visible);
     html! {
         <>
-            { page_head(phrase!("Gradebook"), Html::default(), language) }
+            { page_head(phrase!("Gradebook"), super::export::teachers_button(language), language) }
             <div class="gradebook-inputs">
                 { selection::card(assignment.as_deref(), &importer, language) }
                 { inputs::submissions_card(assignment.as_deref(), &importer, language) }

@@ -6,8 +6,9 @@ mod report;
 
 use std::rc::Rc;
 
+use quorate_assignment::backup::keys::{self, Key, Kind, Owner};
 use quorate_assignment::backup::{
-    self, Choices, Conflict, Difference, Documents, Merged, Side, keys, merge,
+    self, Choices, Conflict, Difference, Documents, Merged, Side, merge,
 };
 use quorate_assignment::owners::{Owners, Student, students_in};
 use quorate_core::{Language, phrase, tr};
@@ -19,11 +20,13 @@ use yew::{
 use super::gradebook::ChangeList;
 use super::needs::builtin_content;
 use super::store::{fingerprint, use_store};
+use super::student::WhoIsWorking;
 use super::view::{Status, alert, button};
 use crate::backup::backup_documents;
+use crate::navigation::navigate;
 use crate::platform::browser::{self, storage, work_storage};
 use crate::platform::needs::use_needs;
-use crate::state::{AppAction, use_app};
+use crate::state::{AppAction, Page, Route, use_app};
 use crate::students;
 use crate::widgets::{Dialog, loading_notice};
 pub(super) use differences::{definition_lines, excerpt, version_lines};
@@ -33,7 +36,17 @@ pub(super) use report::Report;
 /// Imports the backup in the app's state, on any page.
 #[component]
 pub(crate) fn PendingBackup() -> Html {
-    let Some(text) = use_app().pending_backup.clone() else { return Html::default() };
+    let app = use_app();
+    // A preview's space is nobody's, so the import waits until the page has left it.
+    let dispatcher = app.dispatcher();
+    use_effect_with(storage::is_previewing(), move |is_previewing| {
+        if *is_previewing {
+            navigate(Route::to(Page::Assignments), &dispatcher);
+        }
+    });
+    let Some(text) = app.pending_backup.clone().filter(|_| !storage::is_previewing()) else {
+        return Html::default();
+    };
     let key = fingerprint(&text);
     html! { <><BackupImport {key} {text} /></> }
 }
@@ -87,6 +100,9 @@ pub(super) struct ImportProps {
     pub(super) origin: Origin,
     pub(super) ondone: Callback<Report>,
     pub(super) oncancel: Callback<()>,
+    /// Called before a switch to the file's student, which replaces the page.
+    #[prop_or_default]
+    pub(super) onswitch: Callback<()>,
 }
 
 /// Imports documents into the work of the student to whom they belong.
@@ -94,7 +110,7 @@ pub(super) struct ImportProps {
 pub(super) fn Import(props: &ImportProps) -> Html {
     let language = use_app().language();
     let found = use_memo(props.file.clone(), |file| {
-        students::edit(Owners::settle);
+        students::settle();
         students_in(file)
     });
     use_store();
@@ -102,12 +118,21 @@ pub(super) fn Import(props: &ImportProps) -> Html {
     if !use_needs(Some(builtin_content())) {
         return loading_notice(language);
     }
-    let ImportProps { file, origin, ondone, oncancel } = props.clone();
+    let ImportProps { file, origin, ondone, oncancel, onswitch } = props.clone();
+    let is_personal = |key: &str| Key::parse(key).owner == Owner::Student;
+    let has_work = file.iter().any(|(key, text)| is_personal(key) && !text.is_empty());
     let is_first = students::all().is_empty();
+    let must_ask = students::needs_confirmation();
+    let is_current = |owner: &Student| students::current().is_some_and(|own| own.has_id(&owner.id));
     match &found[..] {
-        [owner] if !is_first && students::current().is_none_or(|it| !it.has_id(&owner.id)) => {
-            owner_dialog(owner, oncancel, language)
+        [owner] if !is_first && (must_ask || !is_current(owner)) => {
+            owner_dialog(owner, onswitch, oncancel, language)
         }
+        [] if has_work && must_ask => html! {
+            <Dialog title={tr!(language, "Who is working?")} onclose={oncancel}>
+                <WhoIsWorking />
+            </Dialog>
+        },
         [] | [_] => {
             let has_owner = !found.is_empty();
             let ondone = ondone.reform(move |report| {
@@ -121,7 +146,7 @@ pub(super) fn Import(props: &ImportProps) -> Html {
         // Up to release 1.10, the backup of a shared computer mixed everyone's work.
         _ => {
             let mut shared = (*file).clone();
-            shared.retain(|key, _| !keys::is_personal(key));
+            shared.retain(|key, _| !is_personal(key));
             let ondone = ondone.reform(move |report| {
                 students::edit(|owners| owners.distribute((*file).clone()));
                 let is_saved = !work_storage::has_unsaved_work();
@@ -133,16 +158,17 @@ pub(super) fn Import(props: &ImportProps) -> Html {
 }
 
 /// Asks whether to switch to the student whose work a file has.
-fn owner_dialog(owner: &Student, oncancel: Callback<()>, language: Language) -> Html {
+fn owner_dialog(
+    owner: &Student,
+    onswitch: Callback<()>,
+    oncancel: Callback<()>,
+    language: Language,
+) -> Html {
     let (student, cancel) = (owner.label(), oncancel.clone());
     let owner = owner.clone();
     let switch = move || {
-        students::identify(|owners| {
-            owners.enter(&owner.id);
-            if owners.student().is_some_and(|student| student.name.is_empty()) {
-                owners.set_name(&owner.name);
-            }
-        });
+        onswitch.emit(());
+        students::identify(|owners| owners.enter(&owner.id, &owner.name));
     };
     html! {
         <Dialog title={tr!(language, "Switch student")} onclose={oncancel}>
@@ -238,8 +264,12 @@ fn import_as_shown(
     })
 }
 
-fn is_merged(key: &str) -> bool {
-    keys::is_document(key) || [keys::DRAFT_INDEX, keys::FINISHED, keys::RESULTS].contains(&key)
+fn is_merged(key: Key) -> bool {
+    match key.owner {
+        Owner::Student => key.space.is_none(),
+        Owner::Teacher => key.kind != Kind::Other,
+        Owner::Browser => false,
+    }
 }
 
 fn plan(file: &Documents, choices: &Choices) -> Merged {
@@ -251,7 +281,7 @@ pub(crate) fn record_versions() {
     record_versions_of(is_merged);
 }
 
-pub(super) fn record_versions_of(matches: fn(&str) -> bool) {
+pub(super) fn record_versions_of(matches: fn(Key) -> bool) {
     let documents = work_storage::read_all(matches);
     for (key, text) in backup::record_versions(&documents, browser::random_seed()) {
         // After a reload, the history of unsaved code would make the saved code look like an edit.

@@ -1,89 +1,84 @@
 //! Asks who is working, once in each tab, if the browser has work under a student ID.
 
+use quorate_assignment::StudentCopy;
 use quorate_assignment::limits::TITLE_CHARACTERS_MAX;
-use quorate_assignment::owners::{Owners, is_id};
-use quorate_core::tr;
-use yew::{
-    Callback, Html, Properties, component, html, use_force_update, use_memo, use_mut_ref,
-    use_state_eq,
-};
+use quorate_assignment::owners::{Student, is_id};
+use quorate_core::{Language, tr};
+use yew::{Callback, Html, component, html, use_effect_with, use_state_eq};
 
-use super::{FOCUS_ON_ARRIVAL, TITLE_ID};
+use super::identity::{Details, use_details};
+use super::{FOCUS_ON_ARRIVAL, SavedWork, TITLE_ID};
+use crate::navigation::replace;
+use crate::pages::assignment::documents;
 use crate::pages::assignment::store::use_store;
-use crate::pages::assignment::view::{button, use_title};
-use crate::state::use_app;
+use crate::pages::assignment::view::{Status, button, use_title};
+use crate::platform::browser::{self, storage};
+use crate::state::{Page, Route, use_app};
 use crate::students;
 use crate::widgets::{SubmitButton, TextBox};
 
-#[derive(Properties, PartialEq)]
-pub(super) struct EntranceProps {
-    /// The title of the assignment.
-    pub(super) title: String,
-    pub(super) children: Html,
-}
-
-/// Shows its children once the student is known.
-#[component]
-pub(super) fn Entrance(props: &EntranceProps) -> Html {
-    use_store();
-    // Only once: a storage event may arrive in the middle of another tab's change of an ID.
-    use_memo((), |()| students::edit(Owners::settle));
-    if students::needs_confirmation() {
-        return html! { <Question title={props.title.clone()} /> };
+fn page(title: &str, content: Html) -> Html {
+    html! {
+        <main class="gallery assignment">
+            <header class="assignment-head"><h2>{ title }</h2></header>
+            <div class="sheet is-narrow surface">{ content }</div>
+        </main>
     }
-    props.children.clone()
 }
 
-#[derive(Properties, PartialEq)]
-struct QuestionProps {
-    title: String,
-}
-
+/// Takes the place of an assignment or of the editor until the student is known.
 #[component]
-fn Question(QuestionProps { title }: &QuestionProps) -> Html {
+pub(crate) fn Entrance() -> Html {
+    let app = use_app();
+    let title = match &app.route {
+        Route::Page { page: Page::Assignments, query, .. } => {
+            StudentCopy::read(query).ok().map(|copy| copy.title)
+        }
+        _ => None,
+    };
+    let title = title.unwrap_or_else(|| tr!(app.language(), "Who is working?").to_owned());
+    use_title(&title);
+    page(&title, html! { <WhoIsWorking /> })
+}
+
+/// Offers to continue as the latest student, or as another.
+#[component]
+pub(in crate::pages::assignment) fn WhoIsWorking() -> Html {
     let language = use_app().language();
     use_store();
-    use_title(title);
-    let (typed, is_missing) = (use_mut_ref(String::new), use_state_eq(|| false));
-    let value = typed.borrow().clone();
-    let oninput = {
-        let (typed, update) = (typed.clone(), use_force_update());
-        Callback::from(move |text| {
-            typed.replace(text);
-            update.force_update();
+    let details = use_details(Details::default);
+    let is_missing = use_state_eq(|| false);
+    // The student whose ID was entered with another name, perhaps by mistake.
+    let owner = use_state_eq(|| None::<Student>);
+    let onsubmit = {
+        let (details, is_missing, owner) = (details.clone(), is_missing.setter(), owner.setter());
+        Callback::from(move |()| {
+            let Details { id, name } = details.get();
+            match students::all().find(&id) {
+                _ if !is_id(&id) => is_missing.set(true),
+                Some(known) if !known.has_name(&name) => owner.set(Some(known.clone())),
+                _ => enter(&id, &name),
+            }
         })
     };
-    let onsubmit = is_missing.setter().to_callback().reform(move |()| {
-        let id = typed.borrow().clone();
-        if is_id(&id) {
-            enter(&id);
-        }
-        !is_id(&id)
-    });
-    let error =
-        (*is_missing && !is_id(&value)).then(|| tr!(language, "Enter your student ID first."));
 
-    let last = students::current().map(|last| {
-        let student = last.label();
-        let confirm = move || enter(&last.id);
-        html! {
-            <section class="sheet is-narrow surface">
-                <h3>{ tr!(language, "Continue as {student}?") }</h3>
-                <div class="buttons">
-                    { button("is-primary", &tr!(language, "Continue as {student}"), confirm) }
-                </div>
-            </section>
-        }
-    });
-    let (heading, action) = match last {
+    let Details { id, name } = details.get();
+    let error = (*is_missing && !is_id(&id)).then(|| tr!(language, "Enter your student ID first."));
+    let owner = owner.as_ref().filter(|owner| owner.has_id(&id));
+    let latest = students::current();
+    let (heading, action) = match latest {
         Some(_) => (tr!(language, "Another student"), tr!(language, "Switch student")),
-        None => (tr!(language, "Who is working?"), tr!(language, "Continue")),
+        None => (tr!(language, "Your details"), tr!(language, "Continue")),
     };
     html! {
         <>
-            <header class="assignment-head"><h2>{ title }</h2></header>
-            { last }
-            <form class="sheet is-narrow surface">
+            if let Some(latest) = latest {
+                <section class="stack">
+                    <h3>{ tr!(language, "Continue as {student}?", student = latest.label()) }</h3>
+                    { continue_button(&latest, language) }
+                </section>
+            }
+            <form class="stack">
                 <h3>{ heading }</h3>
                 <p class="faint">
                     { tr!(
@@ -92,17 +87,91 @@ fn Question(QuestionProps { title }: &QuestionProps) -> Html {
                          nothing.",
                     ) }
                 </p>
-                <TextBox label={tr!(language, "Your student ID")} {value} {oninput} {error}
-                    limit={TITLE_CHARACTERS_MAX} />
+                <div class="field-row">
+                    <TextBox label={tr!(language, "Your student ID")} value={id.clone()} {error}
+                        oninput={details.set_id()} limit={TITLE_CHARACTERS_MAX} />
+                    <TextBox label={tr!(language, "Your name")} value={name}
+                        oninput={details.set_name()} limit={TITLE_CHARACTERS_MAX} />
+                </div>
                 <div class="buttons">
                     <SubmitButton class="button" {onsubmit}>{ action }</SubmitButton>
                 </div>
+                if let Some(owner) = owner {
+                    <Status text={tr!(
+                        language,
+                        "This ID belongs to {student}. If that is not you, correct the ID.",
+                        student = owner.label(),
+                    )} />
+                    { continue_button(owner, language) }
+                }
             </form>
         </>
     }
 }
 
-fn enter(id: &str) {
+fn continue_button(student: &Student, language: Language) -> Html {
+    let label = tr!(language, "Continue as {student}", student = student.label());
+    let student = student.clone();
+    html! {
+        <div class="buttons">
+            { button("is-primary", &label, move || enter(&student.id, &student.name)) }
+        </div>
+    }
+}
+
+pub(super) fn enter(id: &str, name: &str) {
     FOCUS_ON_ARRIVAL.set(Some(TITLE_ID.to_owned()));
-    students::identify(|owners| owners.enter(id));
+    students::identify(|owners| owners.enter(id, name));
+}
+
+/// Takes the place of a history entry that was not opened for the tab's student.
+#[component]
+pub(crate) fn ForeignEntry() -> Html {
+    let app = use_app();
+    let language = app.language();
+    let title = tr!(language, "Another student's page");
+    use_title(title);
+    let assignment = SavedWork::from_url().map(|(work, _)| work.any_students_link());
+
+    // An item's URL that was pasted or bookmarked leads to its assignment.
+    let dispatcher = app.dispatcher();
+    let redirect = assignment.clone().filter(|_| browser::routed_owner().is_none());
+    use_effect_with(redirect.clone(), move |link| {
+        if let Some(link) = link {
+            replace(documents::route(link), &dispatcher);
+        }
+    });
+    if redirect.is_some() {
+        return Html::default();
+    }
+
+    let claim = || {
+        browser::claim_entry();
+        storage::announce_changes();
+    };
+    let has_work_in_url = matches!(app.route.page(), None | Some(Page::Submission));
+    let content = html! {
+        <>
+            <p>
+                { tr!(
+                    language,
+                    "This page was opened before the student in this tab changed, so its work is \
+                     not shown.",
+                ) }
+            </p>
+            <div class="buttons">
+                if let Some(href) = assignment {
+                    <a class="button is-primary" {href}>{ tr!(language, "Back to assignment") }</a>
+                } else if has_work_in_url {
+                    <a class="button is-primary" href={Page::Assignments.href()}>
+                        { tr!(language, "Assignments") }
+                    </a>
+                    { button("", tr!(language, "This is my work"), claim) }
+                } else {
+                    { button("is-primary", tr!(language, "Open it with my own work"), claim) }
+                }
+            </div>
+        </>
+    };
+    page(title, content)
 }

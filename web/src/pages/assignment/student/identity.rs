@@ -1,22 +1,70 @@
-//! The fields for the student's ID and name.
+//! The fields for the student's ID and name, which take effect together.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
+use gloo::utils::document;
 use quorate_assignment::Progress;
 use quorate_assignment::limits::TITLE_CHARACTERS_MAX;
-use quorate_assignment::owners::is_id;
+use quorate_assignment::owners::{Student, is_id};
 use quorate_core::{Language, tr};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, Properties, component, html, use_force_update, use_mut_ref,
+    Callback, FocusEvent, Html, KeyboardEvent, Properties, TargetCast, UseForceUpdateHandle,
+    component, hook, html, use_force_update, use_mut_ref, use_state_eq,
 };
 
-use super::SavedWork;
-use crate::pages::assignment::view::{button, warning};
+use super::entrance::enter;
+use super::{FOCUS_ON_ARRIVAL, SavedWork};
+use crate::pages::assignment::view::{Status, button, warning};
+use crate::platform::browser::storage;
 use crate::state::use_app;
 use crate::students;
 use crate::widgets::{Dialog, TextBox};
 
 pub(super) const STUDENT_ID_FIELD: &str = "student-id";
+
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct Details {
+    pub(super) id: String,
+    pub(super) name: String,
+}
+
+/// The text in two fields. An event can read the previous event's text before it is rendered.
+#[derive(Clone)]
+pub(super) struct DetailsHandle {
+    /// `None` while the fields show the saved details.
+    typed: Rc<RefCell<Option<Details>>>,
+    saved: Rc<dyn Fn() -> Details>,
+    update: UseForceUpdateHandle,
+}
+
+#[hook]
+pub(super) fn use_details(saved: impl Fn() -> Details + 'static) -> DetailsHandle {
+    DetailsHandle { typed: use_mut_ref(|| None), saved: Rc::new(saved), update: use_force_update() }
+}
+
+impl DetailsHandle {
+    pub(super) fn get(&self) -> Details {
+        self.typed.borrow().clone().unwrap_or_else(|| (self.saved)())
+    }
+
+    pub(super) fn set_id(&self) -> Callback<String> {
+        let handle = self.clone();
+        Callback::from(move |id| handle.set(Some(Details { id, ..handle.get() })))
+    }
+
+    pub(super) fn set_name(&self) -> Callback<String> {
+        let handle = self.clone();
+        Callback::from(move |name| handle.set(Some(Details { name, ..handle.get() })))
+    }
+
+    fn set(&self, typed: Option<Details>) {
+        self.typed.replace(typed);
+        self.update.force_update();
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct IdentityProps {
@@ -26,81 +74,63 @@ pub(super) struct IdentityProps {
     pub(super) requires_id: bool,
 }
 
-/// An edit of the ID field, which lasts until the focus leaves the field.
-#[derive(Clone)]
-struct IdEdit {
-    typed: String,
-    /// True if the field was empty before, so that each keystroke only continues the first ID.
-    is_first: bool,
-    /// True once the edit has ended, if the student must say what it means.
-    is_asking: bool,
-}
-
-/// Saves the first student ID as it is typed. A later change may be a correction or another
-/// student, so it takes effect only after a question.
+/// Saves the details when the student presses Enter or leaves both fields. A change may be a
+/// correction or another student, so it takes effect only after a question.
 #[component]
 pub(super) fn Identity(props: &IdentityProps) -> Html {
     let language = use_app().language();
-    let Progress { copy, submission, .. } = &*props.progress;
-    let edit = use_mut_ref(|| None::<IdEdit>);
-    let set_edit = {
-        let (edit, update) = (edit.clone(), use_force_update());
-        Callback::from(move |new| {
-            edit.replace(new);
-            update.force_update();
+    let work = props.work.clone();
+    let details = use_details(move || saved_details(&work));
+    let is_asking = use_state_eq(|| false);
+    let confirm = {
+        let (work, details, is_asking) = (props.work.clone(), details.clone(), is_asking.setter());
+        Callback::from(move |()| {
+            let (saved, typed) = (saved_details(&work), details.get());
+            if !is_id(&typed.id) && saved.id.is_empty() {
+                // A name waits for its ID.
+                return;
+            }
+            if is_id(&typed.id) && typed != saved && !save_if_clear(&work, &typed) {
+                return is_asking.set(true);
+            }
+            details.set(None);
         })
     };
-    let type_id = set_edit.reform({
-        let (work, edit) = (props.work.clone(), edit.clone());
-        move |typed: String| {
-            let is_first =
-                edit.borrow().as_ref().map_or(saved_id(&work).is_empty(), |it| it.is_first);
-            if needs_no_question(&work, &typed, is_first) {
-                correct_id(&work, &typed);
+    let onfocusout = {
+        let confirm = confirm.clone();
+        move |event: FocusEvent| {
+            if has_left_fields(&event) {
+                confirm.emit(());
             }
-            Some(IdEdit { typed, is_first, is_asking: false })
         }
-    });
-    let end_edit = set_edit.reform({
-        let (work, edit) = (props.work.clone(), edit.clone());
-        move |()| {
-            let edit = edit.borrow().clone()?;
-            let is_change = is_id(&edit.typed) && edit.typed.trim() != saved_id(&work);
-            is_change.then_some(IdEdit { is_asking: true, ..edit })
-        }
-    });
-    let onfocusout = end_edit.reform(|_| ());
+    };
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() {
             // The key would otherwise press the first button of the dialog that it opens.
             event.prevent_default();
-            end_edit.emit(());
+            confirm.emit(());
         }
     };
-    let work = props.work.clone();
-    let set_name = Callback::from(move |name: String| {
-        if !work.is_preview() {
-            students::edit(|owners| owners.set_name(&name));
-        }
-        work.slot().update(|progress| progress.submission.name = name);
-    });
+    let onclose = {
+        let (details, is_asking) = (details.clone(), is_asking.setter());
+        Callback::from(move |()| {
+            details.set(None);
+            is_asking.set(false);
+        })
+    };
 
-    let drop_edit = set_edit.reform(|()| None);
-    let edit = edit.borrow().clone();
-    let text = edit.as_ref().map_or(&submission.student_id, |edit| &edit.typed).clone();
-    let is_missing = props.requires_id && submission.student_id.is_empty();
+    let typed = details.get();
+    let is_missing = props.requires_id && !is_id(&typed.id);
     html! {
         <section class="sheet surface">
-            <div class="field-row">
-                <div {onfocusout} {onkeydown}>
-                    <TextBox id={STUDENT_ID_FIELD} label={tr!(language, "Student ID")} value={text}
-                        limit={TITLE_CHARACTERS_MAX} oninput={type_id}
-                        error={is_missing.then(|| tr!(language, "Enter your student ID first."))} />
-                </div>
-                <TextBox label={tr!(language, "Name")} value={submission.name.clone()}
-                    limit={TITLE_CHARACTERS_MAX} oninput={set_name} autocomplete="name" />
+            <div class="field-row" data-identity="" {onfocusout} {onkeydown}>
+                <TextBox id={STUDENT_ID_FIELD} label={tr!(language, "Student ID")}
+                    value={typed.id.clone()} limit={TITLE_CHARACTERS_MAX} oninput={details.set_id()}
+                    error={is_missing.then(|| tr!(language, "Enter your student ID first."))} />
+                <TextBox label={tr!(language, "Name")} value={typed.name.clone()}
+                    limit={TITLE_CHARACTERS_MAX} oninput={details.set_name()} autocomplete="name" />
             </div>
-            if copy.has_variants() {
+            if props.progress.copy.has_variants() {
                 <p class="faint">
                     { tr!(
                         language,
@@ -109,54 +139,113 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
                     ) }
                 </p>
             }
-            if let Some(edit) = edit.filter(|edit| edit.is_asking) {
-                { change_dialog(&props.work, edit.typed.trim(), drop_edit, language) }
+            if *is_asking {
+                <ChangeDialog work={props.work.clone()} {typed} {onclose} />
             }
         </section>
     }
 }
 
-fn saved_id(work: &SavedWork) -> String {
-    work.slot().get().map_or_default(|progress| progress.submission.student_id.clone())
+fn has_left_fields(event: &FocusEvent) -> bool {
+    // The field keeps the focus while the student copies the ID from another window.
+    let is_window_blur = document().active_element() == event.target_dyn_into::<Element>();
+    let next = event.related_target().and_then(|target| target.dyn_into::<Element>().ok());
+    !is_window_blur && next.is_none_or(|next| next.matches("[data-identity] *") != Ok(true))
 }
 
-fn needs_no_question(work: &SavedWork, id: &str, is_first: bool) -> bool {
-    if work.is_preview() {
-        return !would_discard_solutions(work, id);
-    }
-    let is_own = students::current().is_some_and(|student| student.has_id(id));
-    is_own || (is_first && students::all().find(id).is_none())
+fn saved_details(work: &SavedWork) -> Details {
+    let Some(progress) = work.slot().get() else { return Details::default() };
+    Details { id: progress.submission.student_id.clone(), name: progress.submission.name.clone() }
+}
+
+/// The IDs that a teacher tries in a preview are nobody's.
+fn save_in_preview(work: &SavedWork, Details { id, name }: &Details) {
+    work.slot().update(|Progress { copy, submission, .. }| {
+        submission.set_student_id(copy, id);
+        submission.name.clone_from(name);
+    });
 }
 
 fn would_discard_solutions(work: &SavedWork, id: &str) -> bool {
     if !work.is_preview() {
         return students::owners().would_discard_solutions(id);
     }
-    work.slot().get().is_some_and(|it| it.submission.would_discard_solutions(&it.copy, id))
+    work.slot().get().is_some_and(|saved| saved.submission.would_discard_solutions(&saved.copy, id))
 }
 
-/// The IDs that a teacher tries in a preview are nobody's.
-fn correct_id(work: &SavedWork, id: &str) {
+/// Saves details that can change nobody else's. Returns false if they need a question.
+fn save_if_clear(work: &SavedWork, typed: &Details) -> bool {
+    let Details { id, name } = typed;
     if work.is_preview() {
-        work.slot().update(|Progress { copy, submission, .. }| submission.set_student_id(copy, id));
-    } else {
-        students::identify(|owners| owners.correct_id(id));
+        let is_clear = !would_discard_solutions(work, id);
+        if is_clear {
+            save_in_preview(work, typed);
+        }
+        return is_clear;
     }
+    match students::current() {
+        None => students::identify(|owners| owners.enter(id, name)),
+        Some(own) if own.has_id(id) && (own.has_name("") || own.has_name(name)) => {
+            students::identify(|owners| owners.move_work(id, name));
+        }
+        Some(_) => return false,
+    }
+    true
 }
 
-fn change_dialog(work: &SavedWork, new: &str, onclose: Callback<()>, language: Language) -> Html {
-    let choice = |apply: fn(&SavedWork, &str)| {
-        let (work, id, close) = (work.clone(), new.to_owned(), onclose.clone());
-        move || {
+#[derive(Properties, PartialEq)]
+struct ChangeDialogProps {
+    work: SavedWork,
+    typed: Details,
+    onclose: Callback<()>,
+}
+
+/// Asks what a change of the details means.
+#[component]
+fn ChangeDialog(ChangeDialogProps { work, typed, onclose }: &ChangeDialogProps) -> Html {
+    let language = use_app().language();
+    let is_claiming = use_state_eq(|| false);
+    let change = Change::new(work, typed);
+    let choice = |class, label, apply: fn(&Change)| {
+        let (change, close) = (change.clone(), onclose.clone());
+        button(class, label, move || {
             close.emit(());
-            apply(&work, &id);
-        }
+            apply(&change);
+        })
     };
-    let switch = choice(|_, id| students::identify(|owners| owners.enter(id)));
-    let (correct, keep) = (choice(correct_id), choice(|_, _| ()));
-    let old = saved_id(work);
+
+    if let Some(own) = change.own.as_ref().filter(|own| own.has_id(&typed.id)) {
+        return html! {
+            <Dialog title={tr!(language, "Change the name")} onclose={onclose.clone()}>
+                <p>
+                    { tr!(
+                        language,
+                        "This ID belongs to {student}. If you are another student, enter your own \
+                         ID together with your name.",
+                        student = own.label(),
+                    ) }
+                </p>
+                <div class="buttons">
+                    { choice("is-primary", tr!(language, "Keep the previous name"), |_| ()) }
+                    { choice("", tr!(language, "Correct my name"), Change::rename) }
+                </div>
+            </Dialog>
+        };
+    }
+
+    let claim = change.claim(language);
+    let old = saved_details(work).id;
+    let new = change.other.as_ref().map_or_else(|| change.id.clone(), Student::label);
+    let correct = match &claim {
+        Some(_) if *is_claiming => choice("", tr!(language, "This is my work"), Change::correct),
+        Some(_) => {
+            let is_claiming = is_claiming.setter();
+            button("", tr!(language, "Correct my ID"), move || is_claiming.set(true))
+        }
+        None => choice("", tr!(language, "Correct my ID"), Change::correct),
+    };
     html! {
-        <Dialog title={tr!(language, "Change the ID")} {onclose}>
+        <Dialog title={tr!(language, "Change the ID")} onclose={onclose.clone()}>
             if !work.is_preview() {
                 <p>
                     { tr!(
@@ -166,11 +255,15 @@ fn change_dialog(work: &SavedWork, new: &str, onclose: Callback<()>, language: L
                     ) }
                 </p>
                 <div class="buttons">
-                    { button("is-primary", tr!(language, "Switch student"), switch) }
+                    { choice("is-primary", tr!(language, "Switch student"), Change::switch) }
                 </div>
             }
-            <p>{ tr!(language, "If {old} was a typo, move all of its work to {new}.") }</p>
-            if would_discard_solutions(work, new) {
+            if let Some(text) = claim.filter(|_| *is_claiming) {
+                <Status {text} />
+            } else {
+                <p>{ tr!(language, "If {old} was a typo, take its work with you to {new}.") }</p>
+            }
+            if would_discard_solutions(work, &change.id) {
                 { warning(tr!(
                     language,
                     "The exercises depend on your student ID. If you change the ID, you must solve \
@@ -178,9 +271,88 @@ fn change_dialog(work: &SavedWork, new: &str, onclose: Callback<()>, language: L
                 )) }
             }
             <div class="buttons">
-                { button("", tr!(language, "Correct my ID"), correct) }
-                { button("", tr!(language, "Keep the previous ID"), keep) }
+                { correct }
+                { choice("", tr!(language, "Keep the previous ID"), |_| ()) }
             </div>
         </Dialog>
+    }
+}
+
+/// Changed details, and the students whom they concern.
+#[derive(Clone)]
+struct Change {
+    work: SavedWork,
+    id: String,
+    name: String,
+    /// False if the field still has the previous name, which must not reach another student.
+    is_name_new: bool,
+    /// The student whose work the page shows.
+    own: Option<Student>,
+    /// The student who has the new ID already.
+    other: Option<Student>,
+}
+
+impl Change {
+    fn new(work: &SavedWork, typed: &Details) -> Self {
+        Self {
+            work: work.clone(),
+            id: typed.id.trim().to_owned(),
+            name: typed.name.clone(),
+            is_name_new: typed.name != saved_details(work).name,
+            own: students::current(),
+            other: students::all().find(&typed.id).filter(|_| !work.is_preview()).cloned(),
+        }
+    }
+
+    fn new_name(&self) -> &str {
+        if self.is_name_new { &self.name } else { "" }
+    }
+
+    /// What the student must confirm before a correction, if it concerns work from another tab.
+    fn claim(&self, language: Language) -> Option<String> {
+        let mut sentences = Vec::new();
+        if let Some(own) = self.own.as_ref().filter(|_| !storage::has_created_id()) {
+            sentences.push(tr!(
+                language,
+                "The work on this page belongs to {student}, who keeps it. You get a copy.",
+                student = own.label(),
+            ));
+        }
+        if let Some(other) = &self.other {
+            sentences.push(tr!(
+                language,
+                "The work will be merged with that of {student}.",
+                student = other.label(),
+            ));
+        }
+        if sentences.is_empty() {
+            return None;
+        }
+        sentences.push(tr!(language, "Claim only work that you did yourself.").to_owned());
+        Some(sentences.join(" "))
+    }
+
+    fn switch(&self) {
+        enter(&self.id, self.new_name());
+    }
+
+    fn rename(&self) {
+        students::identify(|owners| owners.move_work(&self.id, &self.name));
+    }
+
+    fn correct(&self) {
+        let Self { work, id, name, .. } = self;
+        if work.is_preview() {
+            return save_in_preview(work, &Details { id: id.clone(), name: name.clone() });
+        }
+        let space = storage::space();
+        if storage::has_created_id() {
+            students::identify(|owners| owners.move_work(id, name));
+        } else {
+            students::identify(|owners| owners.copy_work(id, self.new_name()));
+        }
+        if storage::space() != space {
+            FOCUS_ON_ARRIVAL.set(Some(STUDENT_ID_FIELD.to_owned()));
+        }
     }
 }

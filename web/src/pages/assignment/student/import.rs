@@ -6,17 +6,18 @@ use quorate_assignment::backup::Documents;
 use quorate_assignment::owners::Owners;
 use quorate_assignment::{Document, Progress, Submission};
 use quorate_core::{Language, tr};
-use yew::{Callback, Html, component, html, use_context, use_effect_with, use_state_eq};
+use yew::{Callback, Html, component, html, use_context, use_state_eq};
 
-use super::SavedWork;
+use super::{FOCUS_ON_ARRIVAL, SavedWork, TITLE_ID};
 use crate::backup::{export_progress, is_progress_text};
 use crate::drafts;
+use crate::navigation::set_pending_document;
 use crate::pages::assignment::documents::{self, use_documents};
 use crate::pages::assignment::import::{Import, Report};
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{Status, alert, button, file_name};
 use crate::pages::assignment::{labs, lessons};
-use crate::platform::browser::{save_file, storage};
+use crate::platform::browser::{save_file, storage, work_storage};
 use crate::state::{AppContext, use_app};
 use crate::students;
 use crate::widgets::{Dialog, FileButton};
@@ -40,17 +41,7 @@ pub(crate) fn ProgressFiles() -> Html {
     let set_state = state.setter().to_callback();
     let onchoose = use_documents(open_file(work, &app, &set_state));
 
-    // Answers from a backup or another tab are imported like a file.
     use_store();
-    use_effect_with((work.clone(), work.slot().restored().get()), {
-        let set_state = set_state.clone();
-        move |(work, restored)| {
-            if let Some(restored) = restored {
-                set_state.emit(State::Importing(work.as_file(restored)));
-            }
-        }
-    });
-
     let save = {
         let work = work.clone();
         move || save_progress(&work)
@@ -75,11 +66,11 @@ pub(crate) fn ProgressFiles() -> Html {
                 { alert(Some(message)) }
             }
             if let State::Importing(file) = &*state {
-                <Import file={file.clone()} ondone={finish(work, file, &set_state)}
-                    oncancel={close.clone()} />
+                <Import file={file.clone()} oncancel={close.clone()} onswitch={hand_over(file)}
+                    ondone={set_state.reform(|report| State::Imported(Box::new(report)))} />
             }
             if *state == State::ConfirmReset {
-                { reset_dialog(work, close, language) }
+                { reset_dialog(work, close, &app) }
             }
         </>
     }
@@ -131,22 +122,16 @@ fn read(work: &SavedWork, text: &str, language: Language) -> Result<Option<Progr
     Ok(Some(imported))
 }
 
-fn finish(work: &SavedWork, file: &Rc<Documents>, set_state: &Callback<State>) -> Callback<Report> {
-    let (work, file) = (work.clone(), file.clone());
-    set_state.reform(move |report: Report| {
-        // Answers that wait in storage stay there until the merged work is stored too.
-        let restored = work.slot().restored();
-        if (report.is_saved || !restored.is_saved())
-            && restored.get().is_some_and(|progress| work.as_file(&progress) == file)
-        {
-            restored.remove();
-        }
-        State::Imported(Box::new(report))
-    })
+/// Lets the next student's page open the file again.
+fn hand_over(file: &Documents) -> Callback<()> {
+    let text = file.values().next().cloned();
+    Callback::from(move |()| set_pending_document(text.clone()))
 }
 
 fn reset(work: &SavedWork) {
-    work.slot().restored().remove();
+    for parcel in work.unmerged() {
+        work_storage::write(&parcel.key, None);
+    }
     work.slot().update(|progress| {
         progress.start_over();
         for (_, step) in progress.copy.labs() {
@@ -155,16 +140,23 @@ fn reset(work: &SavedWork) {
         lessons::forget(&progress.copy);
     });
     if !work.is_preview() {
+        let space = storage::space();
         students::edit(Owners::forget_if_empty);
+        if storage::space() != space {
+            FOCUS_ON_ARRIVAL.set(Some(TITLE_ID.to_owned()));
+        }
         work.fill_in_student();
     }
     storage::announce_changes();
 }
 
-fn reset_dialog(work: &SavedWork, onclose: Callback<()>, language: Language) -> Html {
+fn reset_dialog(work: &SavedWork, onclose: Callback<()>, app: &AppContext) -> Html {
+    let language = app.language();
+    let dispatcher = app.dispatcher();
+    let export = move || export_progress(&dispatcher);
     let Some(progress) = work.slot().get() else { return Html::default() };
     let steps = Vec::from_iter(progress.copy.labs().map(|(_, step)| labs::title(step, language)));
-    let has_unmerged = work.slot().restored().get().is_some();
+    let has_unmerged = !work.unmerged().is_empty();
     let (work, close, cancel) = (work.clone(), onclose.clone(), onclose.clone());
     let confirm = move || {
         reset(&work);
@@ -196,7 +188,7 @@ fn reset_dialog(work: &SavedWork, onclose: Callback<()>, language: Language) -> 
             }
             <div class="buttons">
                 { button("is-primary", tr!(language, "Delete my work"), confirm) }
-                { button("", tr!(language, "Export progress"), export_progress) }
+                { button("", tr!(language, "Export progress"), export) }
                 { button("", tr!(language, "Cancel"), move || cancel.emit(())) }
             </div>
         </Dialog>

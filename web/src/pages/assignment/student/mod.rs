@@ -17,6 +17,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::utils::window;
+use quorate_assignment::backup::keys::Kind;
 use quorate_assignment::{Error, Mode, Progress, StudentCopy, Task, TaskStatus};
 use quorate_core::{Language, phrase, text, tr};
 use yew::{
@@ -31,18 +32,20 @@ use super::view::{
     alert, button, page_head, points_label, section_heading, use_title, user_text, warning,
 };
 use crate::lab_passes::{find_step, use_retests};
-use crate::platform::browser::{self, storage};
+use crate::platform::browser::{self, work_storage};
 use crate::platform::deferred::{Deferred, DeferredComponent, UiChunk, use_chunk};
 use crate::platform::needs::use_needs;
 use crate::platform::priority::Priority;
 use crate::state::{Page, use_app};
 use crate::students;
-use entrance::Entrance;
+use crate::widgets::{CopyField, Icon, embedded_storage_warning, icon};
+pub(super) use entrance::WhoIsWorking;
+pub(crate) use entrance::{Entrance, ForeignEntry};
 use identity::Identity;
 pub(crate) use import::ProgressFiles;
 use item::ItemCard;
 pub(crate) use open_item::{OpenItem, ReturnLink, SavedSolution, WithTasks};
-pub(crate) use parcels::Parcels;
+pub(crate) use parcels::{Deliveries, Delivery, Parcels};
 pub(super) use question::{choice_list, correct_answer};
 use submit::SubmitDialog;
 pub(crate) use version::VersionNotice;
@@ -66,23 +69,72 @@ pub(super) struct StudentPageProps {
 /// The student page for the assignment that is encoded in the URL.
 #[component]
 pub(super) fn StudentPage(StudentPageProps { query }: &StudentPageProps) -> Html {
-    let language = use_app().language();
+    let app = use_app();
+    let language = app.language();
     let copy = use_memo(query.clone(), |query| StudentCopy::read(query).map(Rc::new));
-    match &*copy {
-        Ok(copy) => {
-            let work = SavedWork::new(copy, query.contains(PREVIEW_OPTION));
-            let page = html! { <OpenedAssignment work={work.clone()} copy={copy.clone()} /> };
-            if work.is_preview() {
-                return page;
-            }
-            html! { <Entrance title={copy.title.clone()}>{ page }</Entrance> }
-        }
+    let work =
+        copy.as_ref().as_ref().map(|copy| (SavedWork::new(copy, app.route.is_preview()), copy));
+    // Only on arrival, so that deleting the last answer does not end the visit.
+    let is_stranded = *use_memo((), |()| work.as_ref().is_ok_and(|(work, _)| is_stranded(work)));
+    match work {
+        Ok((_, copy)) if is_stranded => html! { <NewTabOffer copy={copy.clone()} /> },
+        Ok((work, copy)) => html! {
+            <>
+                { embedded_storage_warning(Some(&app.route), language) }
+                <OpenedAssignment {work} copy={copy.clone()} />
+            </>
+        },
         Err(error) => html! {
             <>
                 { page_head(phrase!("Assignment"), Html::default(), language) }
                 { alert(Some(error.render(language))) }
             </>
         },
+    }
+}
+
+/// True if the student would begin in another site's iframe, whose storage no other page can read.
+fn is_stranded(work: &SavedWork) -> bool {
+    let has_parcels =
+        !work_storage::keys(|key| key.space.is_none() && key.kind == Kind::Parcel).is_empty();
+    browser::is_cross_origin_frame() && !work.is_preview() && !work.is_started() && !has_parcels
+}
+
+#[derive(Properties, PartialEq)]
+struct NewTabOfferProps {
+    copy: Rc<StudentCopy>,
+}
+
+#[component]
+fn NewTabOffer(NewTabOfferProps { copy }: &NewTabOfferProps) -> Html {
+    let language = use_app().language();
+    use_title(&copy.title);
+    let link = copy.link(&browser::absolute_url(""));
+    html! {
+        <>
+            <header class="assignment-head"><h2>{ &copy.title }</h2></header>
+            <section class="sheet is-narrow surface">
+                <p>
+                    { tr!(
+                        language,
+                        "This page is embedded in another site, where your browser may not keep \
+                         your answers. Do the assignment in its own tab.",
+                    ) }
+                </p>
+                <div class="buttons">
+                    <a class="button is-primary" href={link.clone()} target="_blank" rel="noopener">
+                        { tr!(language, "Open in a new tab") }{ icon(Icon::External) }
+                    </a>
+                </div>
+                // A sandbox can forbid new tabs.
+                <CopyField label={tr!(language, "Assignment link")} text={link}
+                    button={tr!(language, "Copy link")} />
+            </section>
+            // Another student may have begun here with an earlier release.
+            if !students::all().is_empty() {
+                <div class="sheet is-narrow surface"><WhoIsWorking /></div>
+            }
+        </>
     }
 }
 
@@ -97,8 +149,7 @@ struct OpenedAssignmentProps {
 fn OpenedAssignment(OpenedAssignmentProps { work, copy }: &OpenedAssignmentProps) -> Html {
     let language = use_app().language();
     use_store();
-    let space = storage::space();
-    let previous = use_memo(space, |_| work.open(copy));
+    let previous = use_memo((), |()| work.open(copy));
     // The user may have cleared the browser's storage.
     if work.slot().get().is_none() {
         work.open(copy);
@@ -106,7 +157,7 @@ fn OpenedAssignment(OpenedAssignmentProps { work, copy }: &OpenedAssignmentProps
     let progress = work.slot().get();
     let has_content = use_task_needs(progress.as_ref().map(|progress| progress.copy.clone()));
     // The student must not submit while other work of theirs waits to be merged.
-    let must_merge = work.slot().restored().get().is_some() || !students::parcels().is_empty();
+    let must_merge = !work_storage::keys(parcels::is_own_parcel).is_empty();
     let has_importer = use_chunk(must_merge.then_some(UiChunk::Assignments), Priority::Visible);
     let can_import = use_needs(must_merge.then(builtin_content));
     let Some(progress) = progress.filter(|_| has_content && has_importer && can_import) else {
@@ -169,18 +220,15 @@ fn Overview(props: &WorkProps) -> Html {
         <>
             { heading(work, copy, language) }
             <div class="assignment-columns">
-                // No field may keep what the previous student typed.
-                <>
-                    <div key={storage::space()}>
-                        <Identity work={work.clone()} progress={props.progress.clone()}
-                            requires_id={*requires_id} />
-                        if !work.is_preview() {
-                            <Deferred part={DeferredComponent::Parcels} priority={Priority::Next} />
-                        }
-                        { retests.view(language) }
-                        <ol class="item-list">{ for items }</ol>
-                    </div>
-                </>
+                <div>
+                    <Identity work={work.clone()} progress={props.progress.clone()}
+                        requires_id={*requires_id} />
+                    if !work.is_preview() {
+                        <Deferred part={DeferredComponent::Parcels} priority={Priority::Next} />
+                    }
+                    { retests.view(language) }
+                    <ol class="item-list">{ for items }</ol>
+                </div>
                 { sidebar(props, &tasks, finish, language) }
             </div>
             if *is_submitting {
@@ -221,7 +269,7 @@ fn use_tasks(
         let tasks = copy.tasks(student_id, &CATALOG, language);
         tasks.map(|tasks| tasks.into_iter().map(Rc::new).collect::<Rc<[_]>>())
     });
-    use_effect_with((work.clone(), tasks.is_ok(), storage::space()), |(work, ..)| {
+    use_effect_with((work.clone(), tasks.is_ok()), |(work, _)| {
         work.collect_outside_work();
         let work = work.clone();
         let listener =

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::owners::Owners;
 use quorate_assignment::{Activity, Progress, Solution, Variant};
 use quorate_catalog::BuiltinExercise;
 use quorate_core::{Language, tr};
@@ -12,16 +11,14 @@ use quorate_scenario::Scenario;
 use yew::{Html, Properties, component, hook, html, use_context, use_effect_with, use_memo};
 
 use super::SavedWork;
-use crate::navigation::replace;
+use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::needs::use_task_needs;
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::alert;
-use crate::pages::assignment::{CATALOG, documents};
-use crate::platform::browser::{storage, use_sliced_memo};
+use crate::platform::browser::use_sliced_memo;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::exercise::Attempt;
 use crate::state::{AppAction, Page, use_app};
-use crate::students;
 use crate::widgets::{HEADER_BUTTONS, Icon, Portal, icon};
 
 /// The item that the URL refers to.
@@ -88,13 +85,7 @@ pub(crate) fn WithTasks(props: &WithTasksProps) -> Html {
 #[hook]
 fn use_item() -> Option<Rc<Item>> {
     use_store();
-    // A run belongs to the student who opened it, even if an import then switches to another.
-    let opened_in = *use_memo((), |()| {
-        students::edit(Owners::settle);
-        (!students::needs_confirmation()).then(storage::space)
-    });
-    let is_own = opened_in == Some(storage::space());
-    let target = SavedWork::from_url().filter(|(work, _)| is_own || work.is_preview());
+    let target = SavedWork::from_url();
     let progress = target.as_ref().and_then(|(work, _)| work.slot().get());
     let student_id = progress.as_ref().map(|it| it.submission.student_id.clone());
     let item = use_memo((target, student_id), |(target, _)| {
@@ -139,17 +130,6 @@ fn use_dead_ends(sim: &SimulatorContext, item: Option<Rc<Item>>) {
 #[component]
 pub(crate) fn ReturnLink() -> Html {
     let (app, item) = (use_app(), use_item());
-    // In a new tab, the assignment must first ask who is working.
-    let dispatcher = app.dispatcher();
-    use_effect_with((), move |()| {
-        if let Some((work, _)) = SavedWork::from_url()
-            && let Some(progress) = work.slot().get()
-            && !work.is_preview()
-            && students::needs_confirmation()
-        {
-            replace(documents::route(&work.fragment(&progress.copy)), &dispatcher);
-        }
-    });
     let link = html! {
         <a class="button is-primary assignment-return" href={return_fragment(item.as_deref())}
             data-finish="">

@@ -3,51 +3,83 @@
 use std::rc::Rc;
 
 use quorate_assignment::Response;
-use quorate_assignment::backup::keys::PARCELS;
+use quorate_assignment::backup::keys::{Key, Kind, Owner};
 use quorate_assignment::owners::{Contents, Parcel};
 use quorate_core::{Language, tr};
-use yew::{Callback, Html, component, html, use_force_update, use_mut_ref, use_state_eq};
+use yew::{Callback, Html, component, html, use_force_update, use_memo, use_mut_ref, use_state_eq};
 
 use crate::pages::assignment::import::{Import, Origin, Report};
 use crate::pages::assignment::labs;
-use crate::pages::assignment::store::use_store;
+use crate::pages::assignment::store::{notify, use_store};
 use crate::pages::assignment::view::{button, code_listing};
-use crate::platform::browser::{storage, work_storage};
+use crate::platform::browser::work_storage;
+use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::state::use_app;
 use crate::students;
 use crate::widgets::Dialog;
 
+pub(super) fn is_own_parcel(key: Key) -> bool {
+    key.is(Kind::Parcel, Owner::Student)
+}
+
+/// Downloads the code that merges the student's parcels, once there are any.
+#[component]
+pub(crate) fn Deliveries() -> Html {
+    use_store();
+    // `storage.js` can set work aside at any time.
+    use_memo(work_storage::keys(|key| key.is(Kind::Parcel, Owner::Teacher)), |keys| {
+        if !keys.is_empty() {
+            students::settle();
+        }
+    });
+    html! {
+        if !work_storage::keys(is_own_parcel).is_empty() {
+            <Deferred part={DeferredComponent::Delivery} />
+        }
+    }
+}
+
+/// Merges the student's parcels, one at a time.
+#[component]
+pub(crate) fn Delivery() -> Html {
+    use_store();
+    // A parcel whose merge was canceled or could not be saved waits for the next visit.
+    let handled = use_mut_ref(Vec::<String>::new);
+    let update = use_force_update();
+    let mut parcels = students::parcels(is_own_parcel).into_iter();
+    let Some(Parcel { key, documents }) =
+        parcels.find(|parcel| !handled.borrow().contains(&parcel.key))
+    else {
+        return Html::default();
+    };
+    let oncancel = {
+        let key = key.clone();
+        Callback::from(move |()| {
+            handled.borrow_mut().push(key.clone());
+            update.force_update();
+        })
+    };
+    let ondone = {
+        let key = key.clone();
+        oncancel.reform(move |report: Report| {
+            if report.is_complete() || !work_storage::is_saved(&key) {
+                work_storage::write(&key, None);
+                notify();
+            }
+        })
+    };
+    let file = Rc::new(documents);
+    html! { <><Import {key} {file} origin={Origin::Browser} {ondone} {oncancel} /></> }
+}
+
+/// Offers the work that has no owner.
 #[component]
 pub(crate) fn Parcels() -> Html {
     let language = use_app().language();
     use_store();
     let is_open = use_state_eq(|| false);
     let set_open = is_open.setter().to_callback();
-    // A parcel whose merge was canceled or could not be saved waits for the next visit.
-    let handled = use_mut_ref(Vec::<Parcel>::new);
-    let update = use_force_update();
-
-    let parcels = students::parcels();
-    let unowned = Vec::from_iter(parcels.iter().filter(|parcel| parcel.owner.is_none()));
-    let is_due = |parcel: &&Parcel| {
-        parcel.owner == Some(storage::space()) && !handled.borrow().contains(parcel)
-    };
-    let import = parcels.iter().find(is_due).cloned().map(|parcel| {
-        let (key, file) = (handled.borrow().len(), Rc::new(parcel.documents.clone()));
-        let handled = handled.clone();
-        let finish = Callback::from(move |is_complete: bool| {
-            handled.borrow_mut().push(parcel.clone());
-            if is_complete {
-                students::edit(|owners| owners.remove_parcel(&parcel));
-            }
-            update.force_update();
-        });
-        let ondone = finish
-            .reform(|report: Report| report.is_complete() || !work_storage::is_saved(PARCELS));
-        let oncancel = finish.reform(|()| false);
-        html! { <><Import {key} {file} origin={Origin::Browser} {ondone} {oncancel} /></> }
-    });
-
+    let unowned = students::parcels(|key| key.is(Kind::Parcel, Owner::Browser));
     let (open, close) = (set_open.reform(|()| true), set_open.reform(|()| false));
     html! {
         <>
@@ -65,11 +97,10 @@ pub(crate) fn Parcels() -> Html {
                 if *is_open {
                     <Dialog title={tr!(language, "Work without an owner")} onclose={close}>
                         <p>{ tr!(language, "Claim only work that you did yourself.") }</p>
-                        { for unowned.into_iter().map(|parcel| row(parcel, language)) }
+                        { for unowned.iter().map(|parcel| row(parcel, language)) }
                     </Dialog>
                 }
             }
-            { import }
         </>
     }
 }

@@ -2,16 +2,19 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::backup::keys::{PREVIEW_SUFFIX, WORK, is_document};
+use quorate_assignment::backup::keys::{Key, Kind, Owner, PREVIEW_SUFFIX, WORK};
 use quorate_assignment::backup::{Documents, progress_file};
+use quorate_assignment::owners::Parcel;
 use quorate_assignment::{Answer, Mode, Progress, StudentCopy};
 use quorate_core::Language;
 
+use super::parcels::is_own_parcel;
+use crate::drafts;
 use crate::navigation::{ITEM_PARAMETER, assignment_item, oversized_script};
 use crate::pages::assignment::store::StorageSlot;
 use crate::pages::assignment::{CATALOG, labs, lessons, record_versions};
 use crate::platform::browser::{self, work_storage};
-use crate::state::{AppAction, Dispatcher, Route};
+use crate::state::{AppAction, Dispatcher, Page, Route};
 use crate::students;
 
 /// The query parameter that marks a page as a teacher's preview.
@@ -44,6 +47,32 @@ impl SavedWork {
         StorageSlot::new(format!("{WORK}{}", self.key))
     }
 
+    /// Returns the link to the assignment, even if only another student has opened it.
+    pub(super) fn any_students_link(&self) -> String {
+        let own = format!("{WORK}{}", self.key);
+        let stored = work_storage::read_all(|key| key.kind == Kind::Work);
+        let texts = stored.iter().filter(|(key, _)| Key::parse(key).plain == own);
+        match texts.filter_map(|(_, text)| Progress::read(text).ok()).next_back() {
+            Some(progress) => self.fragment(&progress.copy),
+            None => Page::Assignments.href().to_owned(),
+        }
+    }
+
+    /// True if the student has answered an item, or written code for one.
+    pub(super) fn is_started(&self) -> bool {
+        let Some(progress) = self.slot().get() else { return false };
+        progress.has_answers()
+            || progress.copy.labs().any(|(_, step)| drafts::step_work(step).is_some())
+    }
+
+    /// The parcels that have nothing but other answers to this assignment.
+    pub(super) fn unmerged(&self) -> Vec<Parcel> {
+        let own = format!("{WORK}{}", self.key);
+        let mut parcels = students::parcels(is_own_parcel);
+        parcels.retain(|parcel| parcel.documents.keys().all(|key| *key == own));
+        parcels
+    }
+
     /// Returns the documents to import in order to merge `progress` into this work.
     pub(super) fn as_file(&self, progress: &Progress) -> Rc<Documents> {
         Rc::new(Documents::from([(format!("{WORK}{}", self.key), progress.write())]))
@@ -52,7 +81,10 @@ impl SavedWork {
     /// Returns the content of a progress file for this work.
     pub(super) fn progress_file(&self) -> Option<String> {
         record_versions();
-        progress_file(&work_storage::read_all(is_document), &format!("{WORK}{}", self.key))
+        progress_file(
+            &work_storage::read_all(|key| key.is_in_backup()),
+            &format!("{WORK}{}", self.key),
+        )
     }
 
     /// Initializes the saved progress, or migrates it to this version of the assignment. Returns
@@ -73,7 +105,7 @@ impl SavedWork {
 
     /// Gives the work the ID and the name of this tab's student, where it has none.
     pub(super) fn fill_in_student(&self) {
-        let Some(student) = students::current().filter(|_| !self.is_preview()) else { return };
+        let Some(student) = students::current() else { return };
         let Some(saved) = self.slot().get() else { return };
         let Progress { copy, submission, .. } = &*saved;
         if submission.student_id.is_empty() {
@@ -128,8 +160,7 @@ impl SavedWork {
 
 /// Returns the assignments that this tab's student has opened, sorted by title.
 pub(in crate::pages::assignment) fn saved_assignments() -> Vec<Rc<Progress>> {
-    let keys = browser::storage_keys().into_iter();
-    let keys = keys.filter(|key| key.starts_with(WORK) && !key.ends_with(PREVIEW_SUFFIX));
+    let keys = work_storage::keys(|key| key.is(Kind::Work, Owner::Student)).into_iter();
     let mut all: Vec<Rc<Progress>> = keys.filter_map(|key| StorageSlot::new(key).get()).collect();
     all.sort_by(|left, right| left.copy.title.cmp(&right.copy.title));
     all
@@ -138,10 +169,9 @@ pub(in crate::pages::assignment) fn saved_assignments() -> Vec<Rc<Progress>> {
 /// Lists the lab steps of each graded assignment that this tab's student has opened. A teacher's
 /// preview counts only while one of its items is open.
 pub(crate) fn graded_steps() -> Vec<Vec<String>> {
-    let keys =
-        work_storage::read_all(|key| key.starts_with(WORK) && !key.ends_with(PREVIEW_SUFFIX));
+    let keys = work_storage::keys(|key| key.is(Kind::Work, Owner::Student));
     let open = SavedWork::from_url().map(|(work, _)| work.slot());
-    let slots = keys.into_keys().map(StorageSlot::<Progress>::new).chain(open);
+    let slots = keys.into_iter().map(StorageSlot::<Progress>::new).chain(open);
     let graded = slots.filter_map(|slot| slot.get()).filter(|work| work.copy.mode == Mode::Graded);
     graded.map(|work| work.copy.labs().map(|(_, step)| step.to_owned()).collect()).collect()
 }
