@@ -28,6 +28,7 @@ mod interrupt;
 mod lab;
 mod narrate;
 mod out;
+mod output_file;
 mod parallel;
 mod progress;
 mod protocols;

@@ -17,7 +17,7 @@ fn save_starter(step: &str, name: &str) -> String {
 fn lab_solutions_are_tested_and_failures_replay() {
     let correct = save_starter("broadcast/2", "lab-correct.rhai");
     let wrong = save_starter("broadcast/1", "lab-wrong.rhai");
-    let failure = format!("{}/lab-failure.txt", env!("CARGO_TARGET_TMPDIR"));
+    let failure = write("lab-failure.txt", "");
     let grade = |extra_arguments: &[&str]| {
         quorate(&[&["grade", "--lab", "broadcast/1"], extra_arguments].concat())
     };

@@ -20,6 +20,7 @@ mod manual;
 mod merge;
 mod ndjson;
 mod output;
+mod output_files;
 mod recipe;
 mod released;
 mod run;

@@ -121,6 +121,8 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 #[test]
 fn released_commands_keep_their_status_and_keys() {
     let calls: Vec<Invocation> = COMMANDS.trim_end().split("\n\n").map(Invocation::parse).collect();
+    // An earlier release may have left a counterexample here, which this one would not replace.
+    let _ = std::fs::remove_file(Path::new(env!("CARGO_TARGET_TMPDIR")).join("released.txt"));
     if std::env::var_os("RECORD").is_some() {
         let record = |call: &Invocation| {
             if call.status.is_some() { call.write() } else { call.execute().write() }

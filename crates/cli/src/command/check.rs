@@ -136,7 +136,9 @@ pub(super) fn check(
     out.flush();
     // Print the result even if the SVG file cannot be written.
     let svg_result = match (&options.svg, failures.first()) {
-        (Some(path), Some(failure)) => timeline::write(path, failure, &history, language),
+        (Some(path), Some(failure)) => {
+            timeline::write(path, &options.file, failure, &history, language)
+        }
         (Some(_), None) => {
             note(tr!(language, "no SVG was written, because no violation was found"));
             Ok(())

@@ -1,5 +1,6 @@
 //! `quorate grade`: replays and grades student submissions.
 
+mod counterexample_file;
 mod files;
 mod gradebook;
 mod groups;

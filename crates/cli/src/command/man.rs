@@ -10,7 +10,11 @@ use quorate_core::{phrase, tr};
 
 use super::{CommandLine, GlobalOptions, Out};
 use crate::arguments::language;
+use crate::output_file::OutputOption;
 use crate::{CliError, Status, help};
+
+/// The user names only the directory, so every file with a page's name is an earlier page.
+const OUTPUT: OutputOption = OutputOption { name: "--output", is_own: |_| true };
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -32,10 +36,10 @@ pub(super) fn man(
     let root = help::command::<CommandLine>();
     let write_failed = |error: io::Error| CliError::write_failed(&error);
     if let Some(directory) = &options.output {
-        let write_result =
-            fs::create_dir_all(directory).and_then(|()| write_all(&root, "", directory));
+        fs::create_dir_all(directory)
+            .map_err(|error| write_failed(error).at(&directory.to_string_lossy()))?;
+        let count = write_all(&root, "", directory)?;
         let directory = directory.to_string_lossy();
-        let count = write_result.map_err(|error| write_failed(error).at(&directory))?;
         out.line(&tr!(
             language(),
             "Wrote {count} man page to {directory}" | "Wrote {count} man pages to {directory}",
@@ -57,8 +61,9 @@ pub(super) fn man(
 }
 
 /// Writes the man pages for a command and its subcommands, and returns the number of pages written.
-fn write_all(command: &Command, path: &str, directory: &Path) -> io::Result<usize> {
-    fs::write(directory.join(Man::new(command.clone()).get_filename()), page(command, path)?)?;
+fn write_all(command: &Command, path: &str, directory: &Path) -> Result<usize, CliError> {
+    let file = OUTPUT.claim(directory.join(Man::new(command.clone()).get_filename()), [])?;
+    file.write(page(command, path).map_err(|error| file.error(&error))?)?;
     let mut count = 1;
     for child in command.get_subcommands().filter(|child| child.get_name() != "help") {
         let path = format!("{path} {}", child.get_name());

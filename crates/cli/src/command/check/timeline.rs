@@ -1,6 +1,6 @@
 //! Writes an SVG timeline of the operations near a violation.
 
-use std::io;
+use std::path::Path;
 
 use quorate_core::{Language, tr};
 use quorate_diagram::{OperationTimeline, TimelineOperation, TimelineRole, svg};
@@ -9,25 +9,23 @@ use quorate_history_checker::read::ParsedHistory;
 
 use crate::CliError;
 use crate::command::export::SvgOptions;
-use crate::error::abbreviate;
 use crate::out::note;
+use crate::output_file::OutputOption;
+
+const OPTION: OutputOption = OutputOption { name: "--svg", is_own: has_svg_extension };
+
+fn has_svg_extension(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("svg"))
+}
 
 pub(super) fn write(
     path: &str,
+    history_file: &str,
     failure: &Failure,
     history: &ParsedHistory,
     language: Language,
 ) -> Result<(), CliError> {
-    // Avoid overwriting a history file if the user swaps the arguments.
-    let has_content = std::fs::metadata(path).is_ok_and(|it| it.is_file() && it.len() > 0);
-    if has_content && !path.to_ascii_lowercase().ends_with(".svg") {
-        return Err(CliError::new(tr!(
-            language,
-            "refusing to overwrite {path}, which is not an SVG file",
-            path = abbreviate(path)
-        ))
-        .help(tr!(language, "pass a file name ending in .svg to --svg")));
-    }
+    let file = OPTION.claim(path, [history_file])?;
     let operation = |WindowEntry { operation, role, rank }| TimelineOperation {
         process: format!("{} {}", history.process_noun(language), operation.process_label()),
         call: operation.call_label(),
@@ -46,8 +44,7 @@ pub(super) fn write(
     timeline.caption = failure.caption(history, language);
     let (title, style) = (failure.summary(history, language), SvgOptions::DEFAULT.style());
     let options = svg::DocumentOptions { title: &title, style: Some(&style) };
-    std::fs::write(path, svg::timeline(&timeline, language, &options))
-        .map_err(|error| CliError::write_failed(&io::Error::other(format!("{path}: {error}"))))?;
+    file.write(svg::timeline(&timeline, language, &options))?;
     note(&tr!(language, "wrote the timeline to {path}"));
     Ok(())
 }

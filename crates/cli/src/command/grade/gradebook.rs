@@ -139,7 +139,7 @@ fn run_lab_tests(
     options: &Options,
     globals: &GlobalOptions,
 ) -> Result<(), CliError> {
-    let mut saved = SavedResults::<LabResult>::open(options.resume.as_deref())?;
+    let mut saved = SavedResults::<LabResult>::open(options)?;
     let version = format!("{} {}", tests_version(), globals.language.tag());
     let keys: Vec<_> = gradebook.lab_jobs().iter().map(|job| job.cache_key(&version)).collect();
     let saved_count = keys.iter().filter_map(|key| saved.get(key)).count();

@@ -10,6 +10,7 @@ use quorate_guided_labs::{Depth, Failure, Step, TestPlan, TestReport, TestStatus
 use serde_json::{Value, json};
 
 use super::Options;
+use super::counterexample_file::CounterexampleFile;
 use super::saved_results::SavedResults;
 use super::test_batch::{TestBatch, tests_version};
 use crate::arguments::{GlobalOptions, Seeds, language};
@@ -139,6 +140,7 @@ pub(super) fn grade(
     out: &mut Out,
 ) -> Result<Status, CliError> {
     let step = lab::step_or_lab(name)?;
+    let counterexample = CounterexampleFile::claim(options)?;
     let mut solutions = Vec::new();
     test_files(step, options, globals, |progress| {
         print_progress(&progress, step, options, globals, out);
@@ -148,11 +150,10 @@ pub(super) fn grade(
         }
     })?;
 
-    if let Some(path) = &options.counterexample
+    if let Some(file) = counterexample
         && let Some((_, failure)) = solutions.iter().find_map(GradedSolution::first_failure)
     {
-        std::fs::write(path, &failure.minimized_or_original().script)
-            .map_err(|error| CliError::write_failed(&error).at(path))?;
+        file.write(&failure.minimized_or_original().script)?;
     }
 
     let status = if interrupt::is_requested() {
@@ -211,7 +212,7 @@ fn test_files(
         files.push(SubmittedFile::read(path, step)?);
     }
 
-    let mut saved = SavedResults::<TestReport>::open(options.resume.as_deref())?;
+    let mut saved = SavedResults::<TestReport>::open(options)?;
     for file in &mut files {
         if let Some(job) = &file.job
             && let Some(report) = saved.get(&job.cache_key(&version))
