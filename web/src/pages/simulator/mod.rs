@@ -8,6 +8,7 @@
 pub(crate) mod figure;
 mod figure_print;
 pub(crate) mod preview;
+mod url_budget;
 mod url_sync;
 
 use std::cell::Cell;

@@ -1,20 +1,31 @@
 //! Keeps the URL in sync with the run, so that reloading or copying it restores the current view.
 
+use std::cell::RefCell;
+
 use gloo::timers::callback::Timeout;
 use quorate_player::{Mode, Player, Session};
-use yew::{Html, component, use_effect_with};
+use yew::{Html, component, use_effect_with, use_mut_ref};
 
+use super::url_budget::{Update, UrlBudget};
 use crate::navigation::{current_route, oversized_script, route_to, route_to_lesson, write_url};
 use crate::platform::browser;
 use crate::session::{SessionHandle, recent, record};
 use crate::simulator::context::use_simulator;
 use crate::state::{AppState, DisplayMode, Route};
 
-/// The debounce delay for URL updates. Browsers rate-limit these updates; Safari allows 100 in 30
-/// seconds.
-const DEBOUNCE_MS: u32 = 400;
+thread_local! {
+    static BUDGET: RefCell<UrlBudget> = RefCell::default();
+}
 
-/// Encodes the run in the URL while playback is paused, and after each user action during playback.
+/// What the user has done to a run, as opposed to its playback position.
+#[derive(Clone, PartialEq)]
+struct Edits {
+    session: SessionHandle,
+    count: u64,
+    is_editing: bool,
+}
+
+/// Encodes the run in the URL right after each user action, and soon after playback has paused.
 ///
 /// This normally adds no history entry. However, if the current link failed to open, an entry is
 /// added so that the back button can return to that link. When embedded, the app keeps the URL that
@@ -31,29 +42,44 @@ pub(crate) fn UrlSync() -> Html {
     // The record also says whether a reload opens the lesson editor.
     let has_toggled_editor =
         sim.mode() == Mode::FreePlay && app.run.is_editing != record::was_editing();
-    let needs_update = edit_count > 0 || has_toggled_editor || revision.is_some() && has_moved;
+    let has_edits = edit_count > 0 || has_toggled_editor;
+    let needs_update = has_edits || revision.is_some() && has_moved;
     // A presentation looks like an embed, but still owns the URL if it began in the full app.
     let original_mode = app.previous_display_mode.unwrap_or(app.display_options.display_mode);
     let may_write =
         original_mode == DisplayMode::Full && !app.is_opening && !sim.player(Player::is_seeking);
 
     let shown = (app.route.clone(), app.opened_count);
-    let changes = (revision, edit_count, app.run.is_editing);
+    let edits =
+        Edits { session: sim.session.clone(), count: edit_count, is_editing: app.run.is_editing };
+    let written = use_mut_ref(|| None::<Edits>);
     let load_failed = sim.load_failed;
-    use_effect_with(
-        (sim.session, changes, needs_update && may_write),
-        move |(session, _, is_due)| {
-            let session = session.clone();
-            let update = move || {
-                if !has_left(&app, &shown) {
-                    write(&session, &app, load_failed);
-                }
-            };
-            let timer = is_due.then(|| Timeout::new(DEBOUNCE_MS, update));
-            move || drop(timer)
-        },
-    );
+    use_effect_with((edits, revision, needs_update && may_write), move |(edits, _, is_due)| {
+        let is_new_edit = has_edits && written.borrow().as_ref() != Some(edits);
+        let edits = edits.clone();
+        let update = move || {
+            if !has_left(&app, &shown) {
+                BUDGET.with_borrow_mut(|budget| budget.spend(browser::now_ms()));
+                write(&edits.session, &app, load_failed);
+                written.replace(Some(edits));
+            }
+        };
+        let reason = if is_new_edit { Update::Edit } else { Update::Position };
+        let timer = if *is_due { schedule(reason, update) } else { None };
+        move || drop(timer)
+    });
     Html::default()
+}
+
+/// Runs `update` now if the budget allows. Otherwise, returns the timer that runs it later.
+fn schedule(reason: Update, update: impl FnOnce() + 'static) -> Option<Timeout> {
+    match BUDGET.with_borrow(|budget| budget.delay_ms(reason, browser::now_ms())) {
+        0 => {
+            update();
+            None
+        }
+        delay => Some(Timeout::new(delay, update)),
+    }
 }
 
 /// True if the user has navigated since the render that showed this route. On a busy page, the URL
