@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use quorate_assignment::Assignment;
-use quorate_core::tr;
-use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref};
+use quorate_core::{Language, tr};
+use yew::{Html, Properties, component, html, use_effect_with};
 
 use super::draft;
 use crate::platform::browser::{has_element, is_typing};
@@ -15,6 +15,11 @@ use crate::widgets::{Typing, once};
 
 pub(super) const UNDO_BUTTON: &str = "undo-edit";
 const DEPTH_MAX: usize = 40;
+
+thread_local! {
+    /// It outlives the composer, which a preview replaces.
+    static HISTORY: RefCell<History> = RefCell::default();
+}
 
 /// The versions of one assignment that the page has shown, with the nearest one last in each stack.
 #[derive(Default)]
@@ -69,10 +74,14 @@ impl History {
 }
 
 /// Undoes or redoes a change. Returns false if there is none.
-fn step(history: &RefCell<History>, is_undo: bool) -> bool {
+fn step(is_undo: bool) -> bool {
     // A busy page may not have rendered the latest change.
-    history.borrow_mut().observe(&draft::get());
-    let Some(restored) = history.borrow_mut().step(is_undo) else { return false };
+    let draft = draft::get();
+    let restored = HISTORY.with_borrow_mut(|history| {
+        history.observe(&draft);
+        history.step(is_undo)
+    });
+    let Some(restored) = restored else { return false };
     draft::slot().set(restored);
     true
 }
@@ -86,9 +95,6 @@ pub(super) struct UndoRowProps {
 #[component]
 pub(super) fn UndoRow(props: &UndoRowProps) -> Html {
     let language = use_app().language();
-    let history = use_mut_ref(History::default);
-    history.borrow_mut().observe(&props.draft);
-    let keys_history = Rc::clone(&history);
     use_effect_with((), move |()| {
         let listener = shortcuts::listen(move |event| {
             let is_undo = match GeneralKey::of(event) {
@@ -96,18 +102,21 @@ pub(super) fn UndoRow(props: &UndoRowProps) -> Html {
                 Some(GeneralKey::Redo) => false,
                 _ => return false,
             };
-            !is_typing(event) && !has_element("dialog[open]") && step(&keys_history, is_undo)
+            !is_typing(event) && !has_element("dialog[open]") && step(is_undo)
         });
         move || drop(listener)
     });
 
-    let History { undo, current, redo, .. } = &*history.borrow();
+    HISTORY.with_borrow_mut(|history| {
+        history.observe(&props.draft);
+        buttons(history, language)
+    })
+}
+
+fn buttons(History { undo, current, redo, .. }: &History, language: Language) -> Html {
     let has_deleted = undo.last().is_some_and(|before| before.items.len() > current.items.len());
-    let onclick = |is_undo| {
-        let history = Rc::clone(&history);
-        // Each step moves the buttons.
-        once(move |_| _ = step(&history, is_undo))
-    };
+    // Each step moves the buttons.
+    let onclick = |is_undo| once(move |_| _ = step(is_undo));
     html! {
         <div class="buttons">
             <button type="button" class="button" id={UNDO_BUTTON} onclick={onclick(true)}
