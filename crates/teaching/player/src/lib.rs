@@ -24,6 +24,7 @@
 //! | `write`, `skip` | The user's requests, and skipping to the time at which a cluster settles |
 //! | `session` | One run: its timeline, seeks, verdicts and breakpoints |
 
+mod action_step;
 mod actions;
 mod authoring;
 mod command;
@@ -50,13 +51,14 @@ mod testing;
 mod undo;
 mod write;
 
+pub use action_step::{ask_for_action, askable_actions, stop_asking_for_action};
 pub use authoring::{LessonDraft, LessonEdit};
 pub use command::{Command, Target};
 pub use figure::FigureOptions;
 pub use frame::{Change, Frame, PauseReason};
 pub use guided::{Guide, Line, Lull, Narrative, Prominence, Track, draft_steps};
 pub use host::Host;
-pub use lesson::{Blocker, Scene, ShownStep};
+pub use lesson::{Blocker, Scene, ShownStep, StepTaken};
 pub use mode::Mode;
 pub use outcome::{ClusterOutcome, Evidence, NextAction, OutcomeKind};
 pub use pace::PacePreference;

@@ -100,7 +100,13 @@ fn question(task_question: &TaskQuestion, audience: Audience, language: Language
         (formatted(question, text), key.correct.contains(&index), feedback.unwrap_or_default())
     });
     let answer = match (question.kind, audience) {
-        (QuestionKind::Single | QuestionKind::Multiple, _) => choices(options),
+        (QuestionKind::Single, _) => choices(options),
+        (QuestionKind::Multiple, _) => html! {
+            <>
+                <p class="faint">{ tr!(language, "Select all that apply.") }</p>
+                { choices(options) }
+            </>
+        },
         (QuestionKind::Number, Audience::Student) => html! {
             <p class="handout-blanks">
                 <span>{ tr!(language, "Answer: ") }</span>{ &question.unit }

@@ -1,11 +1,13 @@
 //! The printable handout for the lesson, exercise or quiz that is open on the simulator page.
 
+use quorate_catalog::example;
 use quorate_core::tr;
 use quorate_diagram::svg::{self, DocumentOptions};
 use quorate_diagram::{LessonPicture, LessonPictureOptions, Size};
 use quorate_figure_export::run_name;
 use quorate_lesson::{
-    Assignment, Lesson, LessonStep, Question, RunSide, Storyboard, Task, TriggeredStep,
+    Assignment, Lesson, LessonContent, LessonStep, Question, RunSide, Storyboard, Task,
+    TriggeredStep,
 };
 use quorate_player::{Player, Session};
 use quorate_scenario::Scenario;
@@ -19,7 +21,7 @@ use crate::navigation::shared_fragment;
 use crate::platform::browser;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::exercise::{LIBRARY, builtin_key};
-use crate::simulator::lesson::current_example;
+use crate::simulator::lesson::example_name;
 use crate::simulator::sharing::anonymize;
 use crate::state::{Route, Source};
 use crate::widgets::marked_text;
@@ -34,16 +36,38 @@ pub(crate) fn HandoutButtons() -> Html {
     if sim.is_free_play() {
         return Html::default();
     }
-    html! {
-        <PrintButtons render={Callback::from(move |audience| render_handout(&sim, audience))} />
-    }
+    let render = Callback::from(move |audience| {
+        let scenario = anonymize(sim.player(Player::unchanged_scenario));
+        let lesson = sim.player(Player::lesson);
+        render_handout(&sim, &scenario, lesson.as_deref(), example_name(&sim), audience)
+    });
+    html! { <PrintButtons {render} /> }
 }
 
-fn render_handout(sim: &SimulatorContext, audience: Audience) -> Html {
+/// Renders the handout for the scenario that the lesson editor gives to students.
+pub(crate) fn draft_handout(
+    sim: &SimulatorContext,
+    scenario: &Scenario,
+    audience: Audience,
+) -> Html {
+    let content = LessonContent::read(scenario).unwrap_or_default();
+    // Students get a goal without earlier steps as an exercise.
+    let is_exercise = content.steps.len() == 1 && content.goal().is_some();
+    let lesson = if is_exercise { None } else { Lesson::new(&content, scenario).ok().flatten() };
+    render_handout(sim, scenario, lesson.as_ref(), None, audience)
+}
+
+/// `name` is that of a built-in lesson or exercise.
+fn render_handout(
+    sim: &SimulatorContext,
+    scenario: &Scenario,
+    lesson: Option<&Lesson>,
+    name: Option<String>,
+    audience: Audience,
+) -> Html {
     let language = sim.language();
-    let scenario = anonymize(sim.player(Player::unchanged_scenario));
-    let authored = LIBRARY.resolve_assignment(&scenario, language).ok();
-    let example = current_example(sim);
+    let authored = LIBRARY.resolve_assignment(scenario, language).ok();
+    let example = name.as_deref().and_then(|name| example(name)?.try_lesson());
     let titles = [
         example.map(|it| it.title.as_str(language)),
         scenario.title.as_deref(),
@@ -51,8 +75,8 @@ fn render_handout(sim: &SimulatorContext, audience: Audience) -> Html {
         Some(sim.tr(sim.session.read(Session::meta).title)),
     ];
     let title = titles.into_iter().flatten().find(|title| !title.is_empty()).unwrap_or_default();
-    let steps = match (sim.player(Player::lesson), &authored) {
-        (Some(lesson), _) => lesson_steps(sim, &lesson, &scenario, authored.as_ref(), audience),
+    let steps = match (lesson, &authored) {
+        (Some(lesson), _) => lesson_steps(sim, lesson, scenario, authored.as_ref(), audience),
         (None, Some(authored)) => task_steps(sim, authored, audience),
         (None, None) => Vec::new(),
     };
@@ -71,7 +95,7 @@ fn render_handout(sim: &SimulatorContext, audience: Audience) -> Html {
     };
     html! {
         <>
-            { header(title, lesson_url(sim, &scenario, authored.as_ref()).as_deref(), legend,
+            { header(title, lesson_url(name, scenario, authored.as_ref()).as_deref(), legend,
                 audience, language) }
             if let Some(introduction) = introduction {
                 <p>{ introduction }</p>
@@ -92,13 +116,11 @@ fn render_handout(sim: &SimulatorContext, audience: Audience) -> Html {
 /// Returns the shortest URL that opens the lesson at its start, if there is one. The URL never
 /// includes the user's own actions.
 fn lesson_url(
-    sim: &SimulatorContext,
+    name: Option<String>,
     scenario: &Scenario,
     authored: Option<&Assignment>,
 ) -> Option<String> {
-    let example = sim.app.source();
-    let example = example.as_ref().and_then(Source::example).map(|(it, id)| format!("{it}/{id}"));
-    let name = example.or_else(|| authored?.id.as_deref().map(builtin_key));
+    let name = name.or_else(|| authored?.id.as_deref().map(builtin_key));
     if let Some((group, id)) = name.as_deref().and_then(|name| name.split_once('/')) {
         let route = Route::Simulator(Source::Example(group.to_owned(), id.to_owned()));
         return Some(browser::absolute_url(&route.fragment()));
@@ -249,7 +271,9 @@ fn step_content(
             if let Some(heading) = step.heading.optional(language) {
                 <h2>{ heading }</h2>
             }
-            <p>{ marked_text(step.text.as_str(language), &step.highlights, language) }</p>
+            if let Some(text) = step.text.optional(language) {
+                <p>{ marked_text(text, &step.highlights, language) }</p>
+            }
             if let Some(details) = details {
                 <p class="faint">{ details }</p>
             }

@@ -15,7 +15,7 @@ use yew::{
 use crate::platform::browser;
 use crate::state::use_app;
 pub(crate) use final_state::final_state_diagram;
-pub(crate) use lesson::HandoutButtons;
+pub(crate) use lesson::{HandoutButtons, draft_handout};
 pub(crate) use parts::{answer_lines, choices, exercise, header, labeled_paragraph};
 
 /// The intended reader of a handout.

@@ -12,7 +12,9 @@ use std::rc::Rc;
 use quorate_core::text::format_duration;
 use quorate_core::{Phrase, phrase, tr};
 use quorate_lesson::{LessonContent, LessonStep, LessonText, Task};
-use quorate_player::{Command, LessonDraft as Draft, LessonEdit, Mode, Player, draft_steps};
+use quorate_player::{
+    Command, LessonDraft as Draft, LessonEdit, Mode, Player, askable_actions, draft_steps,
+};
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::{ANNOTATIONS_MAX, PARAGRAPH_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_simulator::Timestamp;
@@ -163,8 +165,13 @@ fn Steps() -> Html {
     });
 
     let expanded = expanded_step(draft);
-    let set_step = edit(&**draft, &onchange, move |draft, step| draft.lesson.steps[index] = step);
-    let form = expanded.map(|step| step_form(&sim, step, &earlier_steps, &set_step, &on_select));
+    let set_step = set_expanded_step(&sim, draft, &onchange);
+    let askable: Vec<_> = sim.session.read(|session| {
+        let actions = session.timeline().branch().actions();
+        askable_actions(steps, index, actions).into_iter().cloned().collect()
+    });
+    let form =
+        expanded.map(|step| step_form(&sim, step, &askable, &earlier_steps, &set_step, &on_select));
     let shown = expanded.filter(|step| step.at.tick == now.tick);
     // At a goal, the teacher tries out a solution in the run itself.
     let has_picture = shown.is_some_and(|step| !matches!(step.task, Task::Goal(_)));
@@ -197,6 +204,24 @@ fn Steps() -> Html {
             }
         </>
     }
+}
+
+/// Returns a callback that replaces the expanded step. If that moves the step, the run follows.
+fn set_expanded_step(
+    sim: &SimulatorContext,
+    draft: &Draft,
+    onchange: &Callback<Draft>,
+) -> Callback<LessonStep> {
+    let old_tick = expanded_step(draft).map(|step| step.at.tick);
+    let save = edit(draft, onchange, |draft, step| draft.lesson.steps[draft.expanded_index] = step);
+    let session = sim.session.clone();
+    Callback::from(move |step: LessonStep| {
+        let tick = step.at.tick;
+        save.emit(step);
+        if Some(tick) != old_tick {
+            session.seek(tick);
+        }
+    })
 }
 
 /// Stores an edited draft, and writes its title and complete steps to the run.

@@ -6,8 +6,10 @@ use std::rc::Rc;
 
 use quorate_core::{NodeId, phrase, tr};
 use quorate_lesson::{CHOICES_MAX, Choice, GoalTask, LessonPrompt, LessonStep, Question, Task};
+use quorate_player::{Session, ask_for_action, stop_asking_for_action};
 use quorate_scenario::limits::{ANNOTATION_CHARACTERS_MAX, NODES_MAX, PARAGRAPH_CHARACTERS_MAX};
 use quorate_scenario::{action, describe_action};
+use quorate_simulator::ScheduledAction;
 use yew::{Callback, Html, MouseEvent, html};
 
 use super::edit;
@@ -21,10 +23,11 @@ use crate::widgets::{Icon, SelectField, Switch, TextBox, once};
 /// restores what the teacher had written.
 pub(super) type EarlierSteps = Rc<RefCell<Vec<LessonStep>>>;
 
-/// Renders the fields of a step.
+/// Renders the fields of a step, which can ask for one of the `askable` actions.
 pub(super) fn step_form(
     sim: &SimulatorContext,
     step: &LessonStep,
+    askable: &[ScheduledAction],
     earlier: &EarlierSteps,
     onchange: &Callback<LessonStep>,
     on_select: &Callback<Option<SelectedPhrase>>,
@@ -34,10 +37,9 @@ pub(super) fn step_form(
         Task::Continue => Html::default(),
         Task::Question(question) => question_form(sim, question, &set_task.reform(Task::Question)),
         Task::Goal(goal) => goal_form(sim, goal, &set_task.reform(Task::Goal)),
-        Task::PerformAction { action, explanation } => {
-            action_form(sim, step, action, explanation, &set_task)
-        }
+        Task::PerformAction { .. } => action_form(sim, step, askable, onchange),
     };
+    let set_type = change_type(sim, step, askable.first().cloned(), earlier, onchange);
     let prompt_label = match &step.prompt {
         Some(LessonPrompt::Question(_)) => Some(tr!(sim, "Prediction")),
         Some(LessonPrompt::Task(_)) => Some(tr!(sim, "Your turn")),
@@ -55,26 +57,38 @@ pub(super) fn step_form(
             { options(sim, step, earlier, onchange) }
             { prompt_label.map(|it| marked_text_field(sim, it, true, step, onchange, on_select)) }
             { step.prediction().map(|question| choices_form(sim, question, &set_prediction)) }
-            { task_buttons(sim, step, &change_type(step, earlier, onchange)) }
+            { task_buttons(sim, step, !askable.is_empty(), &set_type) }
             { task_form }
         </>
     }
 }
 
-/// Returns a callback that gives the step a blank task, or its earlier task of that type.
+/// Returns a callback that gives the step a blank task, or its earlier task of that type. A blank
+/// action is the first one that the step can ask for.
 fn change_type(
+    sim: &SimulatorContext,
     step: &LessonStep,
+    first_action: Option<ScheduledAction>,
     earlier: &EarlierSteps,
     onchange: &Callback<LessonStep>,
 ) -> Callback<Task> {
     let earlier = Rc::clone(earlier);
+    let meta = sim.session.read(Session::meta);
+    let language = sim.language();
     edit(step, onchange, move |step, blank: Task| {
         let mut earlier = earlier.borrow_mut();
         earlier.push(step.clone());
+        stop_asking_for_action(step, language);
         let written = earlier
             .iter()
             .rfind(|old| old.at == step.at && discriminant(&old.task) == discriminant(&blank));
-        step.task = written.map_or(blank, |old| old.task.clone());
+        match (written, blank, &first_action) {
+            (Some(old), ..) => step.task = old.task.clone(),
+            (None, Task::PerformAction { .. }, Some(scheduled)) => {
+                ask_for_action(step, scheduled, meta, language);
+            }
+            (None, blank, _) => step.task = blank,
+        }
     })
 }
 
@@ -142,12 +156,16 @@ fn options(
     }
 }
 
-fn task_buttons(sim: &SimulatorContext, step: &LessonStep, set_task: &Callback<Task>) -> Html {
+fn task_buttons(
+    sim: &SimulatorContext,
+    step: &LessonStep,
+    has_action: bool,
+    set_task: &Callback<Task>,
+) -> Html {
     let choices = vec![Choice::default(); 2];
-    let action_task = later_actions(sim, step).into_iter().next();
-    let action_task = action_task.map(|(action, _)| {
-        (phrase!("Action"), Task::PerformAction { action, explanation: String::new() })
-    });
+    let blank_action = Task::PerformAction { action: String::new(), explanation: String::new() };
+    let offers_action = has_action || matches!(step.task, Task::PerformAction { .. });
+    let action_task = offers_action.then_some((phrase!("Action"), blank_action));
     let tasks = [
         (phrase!("Text only"), Task::Continue),
         (phrase!("Question"), Task::Question(Question { choices, ..Question::default() })),
@@ -215,39 +233,44 @@ fn choices_form(
     }
 }
 
-/// Returns the script text and description of each action from this step onward.
-fn later_actions(sim: &SimulatorContext, step: &LessonStep) -> Vec<(String, String)> {
-    sim.session.read(|session| {
-        let (meta, all_actions) = (session.meta(), session.timeline().branch().actions());
-        let remaining_actions =
-            all_actions.iter().filter(|it| it.at >= step.at).map(|it| &it.action);
-        let to_option = |it| {
-            (action(it, meta).replace('.', " "), describe_action(it, meta).render(sim.language()))
-        };
-        remaining_actions.map(to_option).collect()
-    })
-}
-
 fn action_form(
     sim: &SimulatorContext,
     step: &LessonStep,
-    action: &str,
-    explanation: &str,
-    set_task: &Callback<Task>,
+    askable: &[ScheduledAction],
+    onchange: &Callback<LessonStep>,
 ) -> Html {
-    let (selected_action, text) = (action.to_owned(), explanation.to_owned());
-    let onchange =
-        set_task.reform(move |action| Task::PerformAction { action, explanation: text.clone() });
-    let oninput = set_task.reform(move |explanation| Task::PerformAction {
-        action: selected_action.clone(),
-        explanation,
+    let Task::PerformAction { action: selected, explanation } = &step.task else {
+        return Html::default();
+    };
+    let meta = sim.session.read(Session::meta);
+    let language = sim.language();
+    let script_text =
+        move |scheduled: &ScheduledAction| action(&scheduled.action, meta).replace('.', " ");
+    let mut options = Vec::from_iter(askable.iter().map(|scheduled| {
+        (script_text(scheduled), describe_action(&scheduled.action, meta).render(language))
+    }));
+    // A script may ask for an action that comes after later steps.
+    if options.iter().all(|(text, _)| text != selected) {
+        options.push((selected.clone(), selected.clone()));
+    }
+
+    let askable = askable.to_vec();
+    let on_action = edit(step, onchange, move |step, text: String| {
+        if let Some(scheduled) = askable.iter().find(|scheduled| script_text(scheduled) == text) {
+            ask_for_action(step, scheduled, meta, language);
+        }
+    });
+    let oninput = edit(step, onchange, |step, text| {
+        if let Task::PerformAction { explanation, .. } = &mut step.task {
+            *explanation = text;
+        }
     });
     html! {
         <>
-            <SelectField label={tr!(sim, "Action")} options={later_actions(sim, step)}
-                value={action.to_owned()} {onchange} />
+            <SelectField label={tr!(sim, "Action")} {options} value={selected.clone()}
+                onchange={on_action} />
             <TextBox limit={ANNOTATION_CHARACTERS_MAX} label={tr!(sim, "Completion message")}
-                value={explanation.to_owned()} {oninput} />
+                value={explanation.clone()} {oninput} />
         </>
     }
 }

@@ -1,16 +1,17 @@
-//! The link or file that gives the edited lesson to students.
+//! The link, file or handout that gives the edited lesson to students.
 
 use quorate_core::{text, tr};
 use quorate_lesson::{LessonContent, LessonStep, Question, Task};
 use quorate_scenario::limits::{LINK_CHARACTERS_MAX, SCRIPT_BYTES_MAX};
 use quorate_scenario::{LinkUse, Scenario, address_of_link, readable_script, script, usable_link};
-use yew::{Html, html};
+use yew::{Callback, Html, html};
 
 use super::edited_scenario;
 use crate::navigation::{navigate_with_document, start_run};
 use crate::platform::browser;
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::exercise::LIBRARY;
+use crate::simulator::handout::{PrintButtons, draft_handout};
 use crate::state::{Page, Route};
 use crate::widgets::{CopyField, Icon, LocalLinkWarning, SubmitButton, icon, when_valid};
 
@@ -83,6 +84,12 @@ fn add_to_assignment(sim: &SimulatorContext) -> Html {
     })
 }
 
+fn print_buttons(sim: &SimulatorContext, scenario: Scenario) -> Html {
+    let author = sim.clone();
+    let render = Callback::from(move |audience| draft_handout(&author, &scenario, audience));
+    html! { <PrintButtons {render} /> }
+}
+
 pub(super) fn student_link(sim: &SimulatorContext, draft: &LessonContent) -> Html {
     let scenario = match student_scenario(sim, draft) {
         Ok(scenario) => scenario,
@@ -99,6 +106,7 @@ pub(super) fn student_link(sim: &SimulatorContext, draft: &LessonContent) -> Htm
         .render(sim.language());
     let (file, dispatcher) = (readable_script(&scenario), sim.app.dispatcher());
     let save = move || browser::save_file("quorate-lesson.txt", "text/plain", &file);
+    let print = print_buttons(sim, scenario.clone());
     html! {
         <>
             if fits {
@@ -120,6 +128,7 @@ pub(super) fn student_link(sim: &SimulatorContext, draft: &LessonContent) -> Htm
                     move || start_run(&scenario, &dispatcher)) }
             }
             { button(Icon::Disk, tr!(sim, "Save as a file" as lesson), save) }
+            { print }
             { add_to_assignment(sim) }
             <a href={Page::Grading.href()} target="_blank">
                 { tr!(sim, "Grade submissions") }

@@ -34,7 +34,11 @@ pub fn draft_steps(scenario: &Scenario, language: Language) -> Vec<LessonStep> {
     let mut run = scenario.start();
     let mut drafts = Vec::new();
     for (index, &start) in starts.iter().enumerate() {
-        let end = starts.get(index + 1).map_or(start + LOOKAHEAD, |next| next - 1);
+        // A step follows its tick. The next action's own time stays free for asking for it.
+        let end = match starts.get(index + 1) {
+            Some(next) => next.saturating_sub(2).max(start),
+            None => start + LOOKAHEAD,
+        };
         let period = beats.iter().filter(|beat| (start..=end).contains(&beat.sentence.tick));
         let period = Vec::from_iter(period);
         // With manual delivery, a message's fate is the action, and its result follows at once.
