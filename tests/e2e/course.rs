@@ -118,31 +118,47 @@ fn course_completes_by_touch_in_chinese() {
 const CONTINUE: &str = ".course-page .is-primary";
 
 /// Opens the outline, and returns the target of its main button.
-fn leave(page: &Page) -> String {
+pub(crate) fn leave(page: &Page) -> String {
     page.evaluate("location.hash = '#/learn'");
     page.select(CONTINUE).attribute("href").expect("a link")
 }
 
-/// Reads the open lesson to its end. The lower tiers jump to the last step.
+/// Moves on from the step that the URL names to the next one, past any question or task.
+pub(crate) fn take_step(page: &Page) {
+    let url = page.url();
+    let (_, rest) = url.split_once("stop=").expect("the URL should name a step");
+    let number: usize = rest.split('&').next().and_then(|it| it.parse().ok()).expect("a number");
+    let is_at = |number: usize| {
+        format!(
+            "document.querySelector('.story-strip.is-step') !== null
+            && document.querySelector('.story-progress b').textContent === 'Step {number}'"
+        )
+    };
+    page.wait_until("the step", &format!("return {}", is_at(number)));
+    let press = "document.querySelector('.story-continue').click()";
+    page.wait_until("the next step", &format!("return {} || {press}", is_at(number + 1)));
+}
+
+/// Reads the open lesson to its end. The lower tiers jump to the last step, and press the final
+/// button.
 fn finish_lesson(page: &Page, name: &str) {
     const IS_FINISHED: &str =
         "return (localStorage['quorate-finished'] ?? '').split(' ').includes(arguments[0])";
     let is_finished = || page.evaluate_with(IS_FINISHED, vec![json!(name)]) == true;
     assert!(!is_finished(), "{name} came twice");
     page.select(".story-continue");
-    let presses_continue = by_tier(false, true);
-    if !presses_continue {
+    if by_tier(true, false) {
+        // No lesson has so many steps, so this opens the last one.
         page.evaluate("location.hash += (location.hash.includes('?') ? '&' : '?') + 'stop=99'");
+        page.select(".story-progress .is-current-step:last-child");
     }
     let finished = page.wait(|| {
         if is_finished() {
             return Some(());
         }
-        if presses_continue {
-            // Some lessons wait until the reader has chosen what a faulty node does.
-            page.evaluate("document.querySelector('.choice-prompt button')?.click()");
-            page.press(" ");
-        }
+        // Some lessons wait until the reader has chosen what a faulty node does.
+        page.evaluate("document.querySelector('.choice-prompt button, .story-continue')?.click()");
+        page.flush_effects();
         None
     });
     assert!(finished.is_some(), "{name} did not end");
@@ -196,18 +212,20 @@ fn continue_returns_to_the_step_from_the_outline_and_the_home_page() {
     page.wait_until_settled();
     assert!(!page.has("link", "Continue the course"));
     for (lesson, heading, expected) in [
-        ("#/learn/replicas?stop=3", "Replicas", "#/learn/replicas?stop=3"),
+        ("#/learn/replicas?stop=2", "Replicas", "#/learn/replicas?stop=3"),
         (
-            "#/lab?preset=totem/recovery&stop=2&week=4&weeks=4,9",
+            "#/lab?preset=totem/recovery&stop=1&week=4&weeks=4,9",
             "C lowers the aru",
             "#/lab?preset=totem/recovery&week=4&weeks=4,9&stop=2",
         ),
     ] {
         page.evaluate_with("location.hash = arguments[0]", vec![json!(lesson)]);
+        take_step(&page);
         page.find("heading", heading);
         // A lesson from the gallery is not part of the course, and leaves the place unchanged.
         page.evaluate("location.hash = '#/lab?preset=totem/members&stop=1'");
         page.find("heading", "E starts");
+        take_step(&page);
         assert_eq!(leave(&page), expected);
 
         page.evaluate("location.hash = '#/'");

@@ -174,7 +174,8 @@ mod smoke {
         page.start_lesson("raft/partition");
         page.evaluate("location.hash = '#/lab?preset=raft/single&stop=4'");
         page.wait_for_step("raft/single", 4);
-        page.flush_effects(); // An effect saves the completion.
+        page.find("button", "Continue").click();
+        page.find("button", "Next lesson").click();
         page.evaluate("location.hash = '#/gallery'");
         page.find("link", "A single server · completed");
         page.wait_until(

@@ -1,15 +1,15 @@
 //! Exports and imports the user's progress.
 //!
 //! The file has one entry per line: a name, a tab and a result. The result is `finished` for a
-//! lesson, `right` or `wrong` for a question, and the solution link for an exercise. The other
-//! lines contain the documents of the [`backup`] module.
+//! lesson, `right` or `wrong` for a question, and the solution link for an exercise. One line
+//! has the reader's place in the course. The others contain the documents of the [`backup`] module.
 
 mod documents;
 
 use std::collections::BTreeSet;
 
 use quorate_assignment::backup::Documents;
-use quorate_assignment::backup::keys::{Key, Kind, Owner, RESULTS};
+use quorate_assignment::backup::keys::{BOOKMARK, Key, Kind, Owner, RESULTS};
 use quorate_core::{Text, text};
 use quorate_scenario::compressed;
 use web_sys::File;
@@ -37,11 +37,14 @@ struct Progress {
     lessons: CompletedLessons,
     /// The entries for questions and exercises.
     tasks: Vec<String>,
+    /// The place from which the reader continues the course.
+    bookmark: Option<String>,
 }
 
 enum Entry<'a> {
     Lesson(&'a str),
     Task(&'a str),
+    Bookmark(&'a str),
     Document,
 }
 
@@ -52,6 +55,7 @@ impl<'a> Entry<'a> {
         let is_question = name.rsplit_once(" #").is_some_and(|(_, n)| n.parse::<u32>().is_ok());
         match result {
             _ if documents::parse(line).is_some() => Some(Self::Document),
+            _ if name == BOOKMARK => Some(Self::Bookmark(result)),
             "finished" => is_word(name).then_some(Self::Lesson(name)),
             "right" | "wrong" => is_question.then_some(Self::Task(line)),
             link => {
@@ -75,12 +79,16 @@ impl Progress {
         Self {
             lessons: CompletedLessons::parse(&lessons),
             tasks: tasks.lines().map(Into::into).collect(),
+            bookmark: load_from_storage(BOOKMARK),
         }
     }
 
     fn store(&self) {
         save_to_storage(CompletedLessons::STORAGE_KEY, &self.lessons.encode());
         save_to_storage(RESULTS, &self.task_lines());
+        if let Some(bookmark) = &self.bookmark {
+            save_to_storage(BOOKMARK, bookmark);
+        }
     }
 
     fn task_lines(&self) -> String {
@@ -89,23 +97,26 @@ impl Progress {
 
     fn to_file(&self) -> String {
         let lessons = self.lessons.names().flat_map(|name| [name, "\tfinished\n"]);
-        lessons.collect::<String>() + self.task_lines().as_str()
+        let bookmark = self.bookmark.iter().flat_map(|place| [BOOKMARK, "\t", place, "\n"]);
+        lessons.chain(bookmark).collect::<String>() + self.task_lines().as_str()
     }
 
     fn len(&self) -> usize {
-        self.lessons.names().count() + self.tasks.len()
+        self.lessons.names().count() + self.tasks.len() + usize::from(self.bookmark.is_some())
     }
 
     /// Returns this progress merged with the entries in `file`. If a task has conflicting results,
-    /// both are kept.
+    /// both are kept. The file's bookmark counts only if there is none.
     fn merged_with(&self, file: &str) -> Result<Self, Box<Text>> {
         let (mut lessons, mut tasks) = (Vec::new(), self.tasks.clone());
+        let mut bookmark = self.bookmark.clone();
         let mut seen_lessons: BTreeSet<&str> = self.lessons.names().collect();
         let mut seen_tasks: BTreeSet<&str> = self.tasks.iter().map(String::as_str).collect();
         for (number, line) in lines(file) {
             match Entry::parse(line) {
                 Some(Entry::Lesson(name)) if seen_lessons.insert(name) => lessons.push(name),
                 Some(Entry::Task(entry)) if seen_tasks.insert(entry) => tasks.push(entry.into()),
+                Some(Entry::Bookmark(place)) if bookmark.is_none() => bookmark = Some(place.into()),
                 Some(_) => {}
                 None => {
                     return Err(text!(
@@ -120,7 +131,7 @@ impl Progress {
         // The lesson that was most recently finished in this browser must stay last in the list,
         // because the gallery uses it to decide where the user left off.
         lessons.extend(self.lessons.names());
-        Ok(Self { lessons: CompletedLessons::parse(&lessons.join(" ")), tasks })
+        Ok(Self { lessons: CompletedLessons::parse(&lessons.join(" ")), tasks, bookmark })
     }
 }
 
@@ -202,6 +213,7 @@ pub(crate) fn backup_documents(text: &str) -> Documents {
     let progress = Progress::default().merged_with(text).unwrap_or_default();
     documents.insert(CompletedLessons::STORAGE_KEY.into(), progress.lessons.encode());
     documents.insert(RESULTS.into(), progress.task_lines());
+    documents.extend(progress.bookmark.map(|place| (BOOKMARK.into(), place)));
     documents
 }
 
@@ -258,6 +270,14 @@ mod tests {
         }
         assert_eq!(merged.lessons.latest(), Some("a/one"));
         assert_eq!(merged.merged_with(FILE), Ok(merged.clone()));
+    }
+
+    #[test]
+    fn a_bookmark_is_exported_and_imported_only_where_there_is_none() {
+        let file = "quorate-bookmark\tlearn/log #/learn/log?stop=2\n";
+        assert_eq!(read(file).to_file(), file);
+        let local = read("quorate-bookmark\tlearn/terms #/learn/terms?stop=3\n");
+        assert_eq!(local.merged_with(file), Ok(local.clone()));
     }
 
     #[test]

@@ -79,6 +79,8 @@ pub enum Command {
     Replay,
     /// Answers the lesson's question with the choice that has this index.
     Answer(usize),
+    /// Notes that the reader has pressed the final button at the lesson's last step.
+    FinishLesson,
     /// Changes from a lesson to free play, without changing the run.
     LeaveLesson,
     /// Restores the step and the run at which the user left the lesson.
@@ -121,6 +123,8 @@ pub enum Target {
     NextMark,
     /// The previous such event.
     PreviousMark,
+    /// The latest time that has been played, or the last action if that is later.
+    End,
     /// The branch with this index.
     Branch(usize),
 }
@@ -129,6 +133,7 @@ impl Player {
     /// Executes a command. In a comparison, `side` is the run to which an event, a breakpoint or a
     /// one-sided action belongs.
     pub fn send(&mut self, side: RunSide, command: Command) {
+        self.note_direction(&command);
         match command {
             Command::Play => self.play(),
             Command::Pause => self.pause(),
@@ -179,6 +184,7 @@ impl Player {
             Command::NextStep => self.next_step(),
             Command::Replay => self.replay_transition(),
             Command::Answer(answer) => self.answer(answer),
+            Command::FinishLesson => self.finish_lesson(),
             Command::LeaveLesson => self.leave_lesson(),
             Command::ReturnToLesson => self.return_to_lesson(),
             Command::TranslateLesson(lesson) => self.translate_lesson(lesson),
@@ -214,6 +220,7 @@ impl Player {
         // Positions within a tick are not comparable across runs, so two runs move by whole ticks.
         let tick = match (target, self.second.is_some()) {
             (Target::Time(tick), _) => Some(tick),
+            (Target::End, _) => self.sessions().map(Session::end_tick).max(),
             (Target::NextEvent, true) => self.sessions_mut().filter_map(Session::next_tick).min(),
             (Target::PreviousEvent, true) => {
                 self.sessions().map(|it| it.world().now()).max().and_then(|it| it.checked_sub(1))

@@ -34,6 +34,9 @@ pub struct Player {
     pub(crate) end_of_start_up: OnceCell<Option<Tick>>,
     /// The index of the lesson step whose answer or takeaway is revealed.
     pub(crate) revealed_step: Option<usize>,
+    /// The number of lesson steps that had been reached when the reader last asked to go on. It is
+    /// `None` after any other move.
+    pub(crate) moved_on_from: Option<usize>,
     /// Counts the changes that are not part of a run.
     pub(crate) revision: u64,
     pub(crate) edit_count: u64,
@@ -83,6 +86,7 @@ impl Player {
             is_untouched: true,
             end_of_start_up: OnceCell::new(),
             revealed_step: None,
+            moved_on_from: None,
             revision: 0,
             edit_count: 0,
         };

@@ -26,6 +26,12 @@ impl Player {
         self.edit_count
     }
 
+    /// False if the user has only opened the run, which may be anyone's link.
+    #[must_use]
+    pub fn is_users_run(&self) -> bool {
+        self.edit_count > 0 || self.first.is_new_run || self.first.is_changed()
+    }
+
     /// Says what the link to [`Self::scenario`] does not, for [`Self::restore_record`].
     #[must_use]
     pub fn record(&self) -> String {
@@ -117,7 +123,7 @@ mod tests {
     use quorate_simulator::Timestamp;
 
     use crate::testing::{crash, new_run, open};
-    use crate::{Command, Mode, Player};
+    use crate::{Command, Mode, Player, Target};
 
     fn reloaded(player: &Player) -> Player {
         let mut copy = open(&link(&player.scenario()));
@@ -143,6 +149,22 @@ mod tests {
         player.command(Command::Act(vec![crash(1)]));
         let actions = player.scenario().actions;
         assert!(actions.into_iter().map(|scheduled| scheduled.action).eq([crash(1), crash(2)]));
+    }
+
+    #[test]
+    fn after_a_rewind_and_a_reload_the_end_is_the_last_action() {
+        let id = quorate_catalog::DEFAULT_PROTOCOL.meta().id;
+        let mut player = open(&format!("{id} w0~600 end"));
+        player.command(Command::Act(vec![crash(0)]));
+        player.seek(100_000);
+        let mut player = reloaded(&player);
+        player.command(Command::PauseAt(Target::End));
+        assert_eq!(player.clock(), 600_000);
+
+        player.seek(900_000);
+        player.seek(0);
+        player.command(Command::PauseAt(Target::End));
+        assert_eq!(player.clock(), 900_000);
     }
 
     #[test]

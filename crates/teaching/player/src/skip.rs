@@ -43,7 +43,9 @@ impl Player {
         let scenario = &self.first.opened_scenario;
         let automatic = initial_scenario(scenario.setup).actions;
         let is_new = scenario.actions.iter().all(|action| automatic.contains(action));
-        self.first.is_new_run = is_new && !self.is_comparison();
+        // The page opens an exercise again when the student takes back an action.
+        let is_attempt = self.mode() == Mode::Exercise;
+        self.first.is_new_run = is_attempt || is_new && !self.is_comparison();
         self.is_untouched &= is_new;
     }
 

@@ -4,10 +4,11 @@ use quorate_catalog::{ActivityKind, BuiltinExercise, COURSE, Chapter, CourseLab,
 use quorate_core::{Language, text, tr};
 use yew::{Html, classes, component, html, use_effect_with};
 
+use super::progress::Progress;
 use crate::navigation::{assignment_item, route_to_example};
 use crate::simulator::context::use_simulator;
 use crate::simulator::lesson::{
-    ChapterPosition, completed_lessons, example_name, place_in_week, week_title,
+    ChapterPosition, example_name, exercise_link, place_in_week, week_title,
 };
 use crate::state::Page;
 use crate::widgets::{Icon, embedded_storage_warning, icon};
@@ -35,7 +36,7 @@ impl Entry {
     fn chapter(
         chapter: &Chapter,
         week: Option<Place>,
-        completed: &[&str],
+        progress: &Progress,
         language: Language,
     ) -> Self {
         let href = chapter.examples().next().map(|lesson| {
@@ -46,16 +47,16 @@ impl Entry {
             href: href.unwrap_or_default(),
             title: chapter.title.as_str(language),
             symbol: None,
-            is_complete: chapter.is_complete(completed),
+            is_complete: progress.has_finished(chapter),
             chapter_id: Some(chapter.id),
         }
     }
 
     /// Lists the chapters of the introduction, and its lab.
-    pub(super) fn introduction(completed: &[&str], language: Language) -> Vec<Self> {
+    pub(super) fn introduction(progress: &Progress, language: Language) -> Vec<Self> {
         let chapters = COURSE.introduction.chapters.iter();
         let mut entries =
-            Vec::from_iter(chapters.map(|it| Self::chapter(it, None, completed, language)));
+            Vec::from_iter(chapters.map(|it| Self::chapter(it, None, progress, language)));
         entries.push(Self {
             href: COURSE.introduction.lab.fragment(),
             title: CourseLab::TITLE.as_str(language),
@@ -68,10 +69,10 @@ impl Entry {
 
     /// Lists the chapters and lessons of a week, followed by its exercise and its lab. These two
     /// are named by their kind, because a lesson does not download the exercises.
-    pub(super) fn week(place: Place, completed: &[&str], language: Language) -> Vec<Self> {
+    pub(super) fn week(place: Place, progress: &Progress, language: Language) -> Vec<Self> {
         let mut entries = Vec::new();
         for chapter in place.week.chapters() {
-            entries.push(Self::chapter(chapter, Some(place), completed, language));
+            entries.push(Self::chapter(chapter, Some(place), progress, language));
         }
         for activity in place.week.activities.iter().filter(|it| it.chapter().is_none()) {
             let (title, symbol) = match activity.kind {
@@ -82,7 +83,14 @@ impl Entry {
                 ActivityKind::LabStep => (tr!(language, "Lab"), Some(Icon::Terminal)),
             };
             let href = place.at(activity.name).map_or_default(Place::fragment);
-            let is_complete = completed.contains(&activity.name);
+            // One entry stands for all steps of the lab.
+            let is_complete = if activity.kind == ActivityKind::LabStep {
+                let mut steps =
+                    place.week.activities.iter().filter(|step| step.kind == activity.kind);
+                steps.all(|step| progress.is_done(*step))
+            } else {
+                progress.is_done(*activity)
+            };
             entries.push(Self { href, title, symbol, is_complete, chapter_id: None });
             if activity.kind == ActivityKind::LabStep {
                 break;
@@ -125,16 +133,15 @@ pub(crate) fn CourseNavigation() -> Html {
     if sim.app.display_options.is_embedded() || assignment_item().is_some() {
         return Html::default();
     }
-    let completed = completed_lessons();
-    let completed = Vec::from_iter(completed.names());
+    let progress = Progress::load();
     let (href, title, entries) = match example_name(&sim).and_then(|it| place_in_week(&it)) {
         Some(it) => {
-            (it.outline_fragment(), week_title(it, language), Entry::week(it, &completed, language))
+            (it.outline_fragment(), week_title(it, language), Entry::week(it, &progress, language))
         }
         None => (
             Page::Course.href().to_owned(),
             sim.tr(COURSE.introduction.title).to_owned(),
-            Entry::introduction(&completed, language),
+            Entry::introduction(&progress, language),
         ),
     };
     let entries = entries.into_iter().zip(1..).map(|(entry, number)| {
@@ -189,9 +196,7 @@ pub(crate) fn ChapterLinks() -> Html {
             { tr!(sim, "For later:") }
             { for lessons }
             if let Some(exercise) = chapter.exercise.and_then(BuiltinExercise::find) {
-                <a href={exercise.fragment()}>
-                    { text!("Exercise: {title}", title = exercise.title).render(sim.language()) }
-                </a>
+                { exercise_link(exercise, sim.language()) }
             }
         </p>
     }

@@ -1,18 +1,16 @@
 //! The outline with the reader's progress, for the whole course or for a class link.
 
-use quorate_catalog::{
-    Activity, ActivityKind, COURSE, CatalogExample, Chapter, Place, WEEKS, WeekSelection, example,
-};
+use quorate_catalog::{COURSE, CatalogExample, Chapter, Place, WEEKS, WeekSelection};
 use quorate_core::{Language, Text, text, tr};
 use yew::{Html, Properties, component, html, use_state_eq};
 
 use super::chapter_list::Entry;
-use super::outline::{Progress, WeekRow, column_titles};
-use crate::drafts;
+use super::outline::{WeekRow, column_titles};
+use super::progress::Progress;
 use crate::navigation::route_to_example;
 use crate::platform::needs::use_prefetch;
-use crate::simulator::lesson::{Bookmark, StoredProgress, activity_title, completed_lessons};
-use crate::state::{CompletedLessons, Page, use_app};
+use crate::simulator::lesson::{Bookmark, activity_title};
+use crate::state::{Page, use_app};
 use crate::widgets::{Icon, SectionTabs, embedded_storage_warning, icon};
 
 #[derive(Properties, PartialEq)]
@@ -27,21 +25,13 @@ pub(super) struct LearningProps {
 pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
     let app = use_app();
     let language = app.language();
-    let (lessons, solved) = (completed_lessons(), StoredProgress::load());
-    let completed = Vec::from_iter(lessons.names());
-    let is_done = |Activity { kind, name }| match kind {
-        ActivityKind::Lesson => lessons.contains(name),
-        ActivityKind::Exercise => solved.contains(name),
-        ActivityKind::LabStep => drafts::has_passed_in_this_release(name),
-    };
-
-    let next = Next::find(class, &lessons, is_done);
+    let progress = &Progress::load();
+    let next = Next::find(class, progress);
     use_prefetch(next.as_ref().and_then(|next| next.introduction_lesson));
     let open_week = use_state_eq(|| Some(next.as_ref()?.place?.week.number));
 
     let weeks = WEEKS.iter().chain([&COURSE.closing]);
     let rows = weeks.filter(|week| class.is_none_or(|class| class.contains(week))).map(|week| {
-        let progress = Progress { completed: &completed, is_done: &is_done };
         WeekRow {
             start: Place::start(week, class),
             open_week: &open_week,
@@ -54,7 +44,7 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
     let (header, title) = match class {
         Some(class) => (class_header(next.as_ref(), language), week_count(class)),
         None => (
-            introduction(&completed, next.as_ref(), language),
+            introduction(progress, next.as_ref(), language),
             text!("Then: distributed systems in {count} weeks", count = WEEKS.len()),
         ),
     };
@@ -89,25 +79,31 @@ struct Next {
 }
 
 impl Next {
-    /// Returns the bookmarked step, or else the first unfinished activity.
-    fn find(
-        class: Option<WeekSelection>,
-        lessons: &CompletedLessons,
-        is_done: impl Fn(Activity) -> bool,
-    ) -> Option<Self> {
-        if let Some(bookmark) = Bookmark::load(lessons) {
+    /// Returns the bookmarked step, or else the first unfinished activity from the bookmark's week
+    /// on, or else the first unfinished activity of all.
+    fn find(class: Option<WeekSelection>, progress: &Progress) -> Option<Self> {
+        let is_done = |activity| progress.is_done(activity);
+        if let Some(bookmark) = Bookmark::load() {
             let place = bookmark.place();
             // A class's page never leads out of that class.
-            if class.is_none() || place.is_some_and(|place| place.class == class) {
-                let introduction_lesson = example(&bookmark.name).filter(|_| place.is_none());
+            if let Some(lesson) = bookmark.unfinished_lesson(&progress.lessons)
+                && (class.is_none() || place.is_some_and(|place| place.class == class))
+            {
+                let introduction_lesson = place.is_none().then_some(lesson);
                 let href = bookmark.fragment;
                 return Some(Self { href, introduction_lesson, place, is_started: true });
             }
+            if let Some(Place { week, .. }) = place
+                && class.is_none_or(|class| class.contains(week))
+                && let Some(place) = Place::start(week, class).resume(is_done)
+            {
+                return Some(Self::at(place, true));
+            }
         }
 
-        let completed = Vec::from_iter(lessons.names());
+        let lessons = &progress.lessons;
         if class.is_none()
-            && let Some(lesson) = COURSE.next_lesson(&completed)
+            && let Some(lesson) = COURSE.next_lesson(&Vec::from_iter(lessons.names()))
         {
             return Some(Self {
                 href: route_to_example(lesson).fragment(),
@@ -119,12 +115,11 @@ impl Next {
 
         let first = Place::first(class)?;
         let place = first.resume(is_done)?;
-        Some(Self {
-            href: place.fragment(),
-            introduction_lesson: None,
-            place: Some(place),
-            is_started: class.is_none() || place.activity() != first.activity(),
-        })
+        Some(Self::at(place, class.is_none() || place.activity() != first.activity()))
+    }
+
+    fn at(place: Place, is_started: bool) -> Self {
+        Self { href: place.fragment(), introduction_lesson: None, place: Some(place), is_started }
     }
 
     fn introduction_chapter(&self) -> Option<&'static Chapter> {
@@ -170,7 +165,7 @@ fn class_header(next: Option<&Next>, language: Language) -> Html {
     }
 }
 
-fn introduction(completed: &[&str], next: Option<&Next>, language: Language) -> Html {
+fn introduction(progress: &Progress, next: Option<&Next>, language: Language) -> Html {
     let introduction = &COURSE.introduction;
     let current = next.and_then(Next::introduction_chapter);
 
@@ -185,10 +180,10 @@ fn introduction(completed: &[&str], next: Option<&Next>, language: Language) -> 
 
     let title = text!("Start here: {title}", title = introduction.title);
     let chapters = &introduction.chapters;
-    let count = chapters.iter().filter(|chapter| chapter.is_complete(completed)).count();
-    let progress = text!("{count} of {total} chapters", total = chapters.len());
+    let count = chapters.iter().filter(|chapter| progress.has_finished(chapter)).count();
+    let summary = text!("{count} of {total} chapters", total = chapters.len());
 
-    let entries = Entry::introduction(completed, language).into_iter().zip(1..);
+    let entries = Entry::introduction(progress, language).into_iter().zip(1..);
     let entries = entries.map(|(entry, number)| {
         let is_current = current.is_some_and(|chapter| entry.chapter_id == Some(chapter.id));
         entry.render(number, is_current.then(Html::default), language)
@@ -199,7 +194,7 @@ fn introduction(completed: &[&str], next: Option<&Next>, language: Language) -> 
                 <h2>{ title.render(language) }</h2>
                 <p>{ introduction.summary.as_str(language) }</p>
             </div>
-            <p class="course-progress">{ progress.render(language) }</p>
+            <p class="course-progress">{ summary.render(language) }</p>
             { start }
             <ol class="course-track">{ for entries }</ol>
         </section>

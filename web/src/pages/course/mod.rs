@@ -4,6 +4,7 @@
 mod chapter_list;
 mod learning;
 mod outline;
+mod progress;
 mod teaching;
 
 use quorate_catalog::WeekSelection;

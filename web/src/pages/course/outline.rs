@@ -5,6 +5,7 @@ use quorate_core::{Language, Text, text, tr};
 use yew::{Callback, Event, Html, UseStateHandle, classes, html};
 
 use super::chapter_list::Entry;
+use super::progress::Progress;
 use crate::state::GalleryPage;
 use crate::widgets::{Icon, icon};
 
@@ -13,15 +14,9 @@ pub(super) struct WeekRow<'a> {
     pub(super) start: Place,
     /// The number of the expanded week.
     pub(super) open_week: &'a UseStateHandle<Option<usize>>,
-    pub(super) progress: Progress<'a>,
+    pub(super) progress: &'a Progress,
     /// `None` for a student.
     pub(super) teaching: Option<TeachingControls>,
-}
-
-pub(super) struct Progress<'a> {
-    /// The names of the completed lessons.
-    pub(super) completed: &'a [&'a str],
-    pub(super) is_done: &'a dyn Fn(Activity) -> bool,
 }
 
 pub(super) struct TeachingControls {
@@ -87,7 +82,7 @@ impl WeekRow<'_> {
 
     fn contents(&self, language: Language) -> Contents {
         let week = self.start.week;
-        let mut lessons = Entry::week(self.start, self.progress.completed, language);
+        let mut lessons = Entry::week(self.start, self.progress, language);
         lessons.retain(|entry| entry.symbol.is_none());
         let exercise = week
             .exercise()
@@ -139,7 +134,7 @@ impl WeekRow<'_> {
     }
 
     fn first_unfinished(&self, activities: &[Activity], title: Text) -> Option<Practice> {
-        let unfinished = activities.iter().find(|it| !(self.progress.is_done)(**it));
+        let unfinished = activities.iter().find(|it| !self.progress.is_done(**it));
         let activity = *unfinished.or(activities.first())?;
         let symbol = match activity.kind {
             _ if unfinished.is_none() => Icon::Check,

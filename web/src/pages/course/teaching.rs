@@ -7,7 +7,8 @@ use yew::{
     Callback, Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq,
 };
 
-use super::outline::{Progress, TeachingControls, WeekRow, column_titles};
+use super::outline::{TeachingControls, WeekRow, column_titles};
+use super::progress::Progress;
 use crate::platform::browser;
 use crate::simulator::handout::{Audience, PrintButtons, header};
 use crate::state::{AppAction, AppContext, Page, Route, use_app, with_setting};
@@ -43,7 +44,7 @@ pub(super) fn Teaching(&TeachingProps { selection }: &TeachingProps) -> Html {
             onchange: select.reform(move |_| toggled),
             buttons: week_buttons(week, &app),
         });
-        let progress = Progress { completed: &[], is_done: &|_| false };
+        let progress = &Progress::default();
         WeekRow { start: Place::start(week, None), open_week: &open_week, progress, teaching }
             .render(language)
     });

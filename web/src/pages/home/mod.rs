@@ -80,12 +80,16 @@ fn choose_course_button(intro: &Element) {
         return;
     };
     let completed = completed_lessons();
-    let bookmark = Bookmark::load(&completed);
+    let bookmark = Bookmark::load();
     let mut lessons = examples_of(CatalogExample::COURSE);
     let has_begun = bookmark.is_some() || lessons.any(|it| completed.contains(it.file.name));
+    let href = match &bookmark {
+        Some(bookmark) if bookmark.unfinished_lesson(&completed).is_some() => &bookmark.fragment,
+        _ => "#/learn",
+    };
 
     // Changing an attribute with a valid name cannot fail.
-    let _ = resume.set_attribute("href", bookmark.as_ref().map_or("#/learn", |it| &it.fragment));
+    let _ = resume.set_attribute("href", href);
     let _ = resume.toggle_attribute_with_force("hidden", !has_begun);
     let _ = start.toggle_attribute_with_force("hidden", has_begun);
 }

@@ -101,6 +101,7 @@ pub(crate) fn SimulatorPage() -> Html {
 /// a new one.
 async fn open_or_resume(source: &Source, app: &AppContext) -> OpenedSession {
     if let Some(run) = recent::current().filter(|run| run.source == *source) {
+        // This also keeps a lesson's step from counting as taken again.
         run.session.send(Command::Pause);
         return OpenedSession { session: run.session, notice: None };
     }

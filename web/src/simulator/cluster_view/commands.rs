@@ -125,9 +125,7 @@ const JUMPS: [MenuCommand; 4] = [
     (Icon::PreviousMark, phrase!("Jump to start"), |sim| jump(sim, Target::Time(0))),
     (Icon::ChevronLeft, phrase!("Previous important event"), |sim| jump(sim, Target::PreviousMark)),
     (Icon::ChevronRight, phrase!("Next important event"), |sim| jump(sim, Target::NextMark)),
-    (Icon::NextMark, phrase!("Jump to end"), |sim| {
-        jump(sim, Target::Time(sim.session.read(|it| it.timeline().branch().frontier().tick)));
-    }),
+    (Icon::NextMark, phrase!("Jump to end"), |sim| jump(sim, Target::End)),
 ];
 
 fn jump(sim: &SimulatorContext, target: Target) {

@@ -9,7 +9,7 @@ use quorate_catalog::BuiltinExercise;
 use quorate_core::time::SECOND;
 use quorate_core::{Argument, Phrase, Tick, phrase, text, tr};
 use quorate_lesson::{Assignment, DeadEnd, Exercise, Judgment, Rejection};
-use quorate_player::{Command, Session};
+use quorate_player::{Command, Player, Session};
 use quorate_scenario::describe_action;
 use quorate_simulator::ScheduledAction;
 use yew::{
@@ -19,13 +19,13 @@ use yew::{
 use super::checklist::{goal_rows, limits_line};
 use super::how_to_act::how_to_act;
 use super::submission_form::SolvedExercise;
-use super::{builtin_key, button, next_builtin, open_attempt, reset_attempt, week_place};
+use super::{builtin_key, button, next_exercise, open_attempt, reset_attempt};
 use crate::navigation::assignment_item;
 use crate::platform::browser::speech::sentences;
 use crate::platform::browser::{self, use_sliced_memo};
 use crate::session::recent;
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::lesson::{StoredProgress, next_in_course};
+use crate::simulator::lesson::StoredProgress;
 use crate::state::{AppAction, Page, with_setting};
 use crate::widgets::{Announce, Icon, icon};
 
@@ -43,14 +43,14 @@ pub(super) struct GoalProgressProps {
 struct Solution {
     actions: Vec<ScheduledAction>,
     tick: Tick,
+    /// False if the student has only opened a link to the solution.
+    is_own: bool,
 }
 
 impl Solution {
-    /// Records the actions that solved the exercise at `tick`, unless the best has fewer.
-    fn keep_shortest(best: &mut Option<Self>, actions: &[ScheduledAction], tick: Tick) {
-        if best.as_ref().is_none_or(|best| actions.len() <= best.actions.len()) {
-            *best = Some(Self { actions: actions.to_vec(), tick });
-        }
+    /// The student's first solution replaces one that they have only watched, however short.
+    fn replaces(&self, best: &Self) -> bool {
+        (self.is_own && !best.is_own) || self.actions.len() <= best.actions.len()
     }
 }
 
@@ -145,7 +145,11 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let solved_at = grade.solved_at().filter(|tick| *tick <= clock);
     let mut best_solution = best_solution.borrow_mut();
     if let Some(tick) = solved_at {
-        Solution::keep_shortest(&mut best_solution, &grade.actions, tick);
+        let is_own = sim.player(Player::is_users_run);
+        let solution = Solution { actions: grade.actions.clone(), tick, is_own };
+        if best_solution.as_ref().is_none_or(|best| solution.replaces(best)) {
+            *best_solution = Some(solution);
+        }
     }
     let solution = best_solution.as_ref();
 
@@ -160,10 +164,10 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
                 { how_to_act(&sim, &exercise.authored_goal.limits) }
             }
             { task_status(&sim, assignment, exercise, forecast, student_actions, solution) }
-            if let Some(Solution { actions, tick }) = solution {
+            if let Some(Solution { actions, tick, is_own }) = solution {
                 <SolutionActions onshow={props.onsolved.clone()}>
                     <SolvedExercise assignment={assignment.clone()} actions={actions.clone()}
-                        tick={*tick} />
+                        tick={*tick} is_own={*is_own} />
                     { next_exercise(&sim, assignment) }
                 </SolutionActions>
             }
@@ -284,18 +288,6 @@ fn use_exercise_limits(sim: &SimulatorContext, assignment: &Assignment) {
         dispatcher.dispatch(AppAction::SetLimits(limits.clone()));
         move || dispatcher.dispatch(AppAction::SetLimits(None))
     });
-}
-
-fn next_exercise(sim: &SimulatorContext, assignment: &Assignment) -> Option<Html> {
-    let (href, label) = match week_place(assignment) {
-        Some(place) => next_in_course(place, sim.language()),
-        None => (next_builtin(assignment)?.fragment(), tr!(sim, "Next exercise").to_owned()),
-    };
-    (!sim.app.display_options.is_embedded()).then(|| {
-        html! {
-            <a class="button is-primary task-next" {href}>{ label }{ icon(Icon::ChevronRight) }</a>
-        }
-    })
 }
 
 /// Links to the exercise's entry in *Common questions*. The entry gives the answer away, so the

@@ -9,13 +9,15 @@ mod how_to_act;
 mod open;
 mod panel;
 mod question;
+mod quiz_result;
+mod solution;
 mod step;
 mod submission_form;
 
 use std::rc::Rc;
 
 use quorate_catalog::{BuiltinExercise, Place, exercise_script, exercises};
-use quorate_core::{Language, Tick};
+use quorate_core::{Language, Tick, tr};
 use quorate_lesson::{Assignment, Library, Submission};
 use quorate_player::{Command, Player};
 use quorate_scenario::Scenario;
@@ -23,8 +25,10 @@ use quorate_simulator::{Action, ScheduledAction};
 use yew::{Html, MouseEvent, hook, html, use_memo};
 
 use crate::navigation::{replace, restart_in_place, route_to};
+use crate::session::recent;
 use crate::simulator::context::SimulatorContext;
-use crate::simulator::lesson::place_in_week;
+use crate::simulator::lesson::{next_in_course, place_in_week};
+use crate::state::Route;
 use crate::widgets::{Icon, icon, once};
 pub(crate) use checklist::{goal_rows, limits_line};
 pub(crate) use open::open_lesson;
@@ -72,16 +76,21 @@ fn open_attempt(
     student_actions: &[ScheduledAction],
     tick: Tick,
 ) {
-    replace(
-        route_to(&assignment.with_submission(&submission(sim), student_actions, tick)),
-        &sim.app.dispatcher(),
-    );
+    let scenario = assignment.with_submission(&submission(sim), student_actions, tick);
+    replace(route_to_own_attempt(&scenario), &sim.app.dispatcher());
 }
 
 /// Opens the exercise at its start, and keeps the attempt so that the student can restore it.
 fn reset_attempt(sim: &SimulatorContext, assignment: &Assignment, start: Tick) {
     let scenario = assignment.with_submission(&submission(sim), &[], start);
-    restart_in_place(route_to(&scenario), &sim.app.dispatcher());
+    restart_in_place(route_to_own_attempt(&scenario), &sim.app.dispatcher());
+}
+
+/// Announces that the attempt is the student's own, because its URL looks like anyone's link.
+fn route_to_own_attempt(scenario: &Scenario) -> Route {
+    let route = route_to(scenario);
+    recent::announce_new_run(route.source());
+    route
 }
 
 /// Returns the key that identifies an assignment in saved progress. An embedded app also uses this
@@ -98,6 +107,22 @@ fn week_place(assignment: &Assignment) -> Option<Place> {
 /// Returns the next built-in exercise after `assignment`.
 fn next_builtin(assignment: &Assignment) -> Option<&'static BuiltinExercise> {
     exercises().skip_while(|it| Some(it.id) != assignment.id.as_deref()).nth(1)
+}
+
+/// Links to what follows a solved exercise. A lesson's Finish button also follows this link.
+fn next_exercise(sim: &SimulatorContext, assignment: &Assignment) -> Option<Html> {
+    if sim.app.display_options.is_embedded() {
+        return None;
+    }
+    let (href, label) = match week_place(assignment) {
+        Some(place) => next_in_course(place, sim.language()),
+        None => (next_builtin(assignment)?.fragment(), tr!(sim, "Next exercise").to_owned()),
+    };
+    Some(html! {
+        <a class="button is-primary task-next" {href} data-finish="">
+            { label }{ icon(Icon::ChevronRight) }
+        </a>
+    })
 }
 
 pub(crate) fn builtin_key(id: &str) -> String {

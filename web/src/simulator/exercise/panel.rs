@@ -10,7 +10,7 @@ use yew::{Callback, Html, classes, component, html, use_effect_with, use_state_e
 
 use super::goal::GoalProgress;
 use super::question::graded_question;
-use super::submission_form::QuizResult;
+use super::quiz_result::QuizResult;
 use super::{builtin_key, button, next_builtin, use_assignment, week_place};
 use crate::navigation::assignment_item;
 use crate::platform::browser::speech::sentences;

@@ -1,9 +1,13 @@
 //! Records the answer to a graded question.
 
+use std::rc::Rc;
+
 use quorate_lesson::Assignment;
 use yew::{Callback, Html};
 
-use super::{assignment_key, submission, update_submission};
+use super::quiz_result::Score;
+use super::solution::save_solution;
+use super::{Attempt, assignment_key, submission, update_submission};
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::lesson::{Achievement, question_with_feedback, record_achievement};
 
@@ -11,7 +15,7 @@ use crate::simulator::lesson::{Achievement, question_with_feedback, record_achie
 /// graded.
 pub(super) fn graded_question(
     sim: &SimulatorContext,
-    assignment: &Assignment,
+    assignment: &Rc<Assignment>,
     position: usize,
 ) -> Html {
     let Some(current_question) = assignment.lesson.questions().nth(position) else {
@@ -20,21 +24,27 @@ pub(super) fn graded_question(
     let selected =
         submission(sim).answer(position).filter(|index| *index < current_question.choices.len());
     let on_select = {
-        let (sim, name, choices) =
-            (sim.clone(), assignment_key(assignment), current_question.choices.clone());
+        let sim = sim.clone();
+        let assignment = Rc::clone(assignment);
+        let choices = current_question.choices.clone();
         Callback::from(move |answer: usize| {
             let Some(choice) = choices.get(answer).filter(|_| selected.is_none()) else { return };
-            let (name, right) = (name.clone(), choice.is_correct);
             record_achievement(&Achievement::Answered {
-                name,
+                name: assignment_key(&assignment),
                 question: position + 1,
                 answer: answer + 1,
-                right,
+                right: choice.is_correct,
             });
             update_submission(&sim, |it| {
                 it.answers.resize(it.answers.len().max(position + 1), None);
                 it.answers[position] = Some(answer);
             });
+            // Only an answer solves a quiz. A link with answers may be someone else's.
+            if assignment.exercise.is_none() && Score::new(&sim, &assignment).is_solved() {
+                let assignment = Rc::clone(&assignment);
+                let attempt = Attempt { assignment, actions: Vec::new(), tick: 0, is_own: true };
+                save_solution(&sim, &attempt);
+            }
         })
     };
     question_with_feedback(sim, current_question, selected, &on_select)

@@ -6,7 +6,7 @@ use yew::{Html, component, html, use_effect_with};
 
 use super::open::quiz_lesson;
 use super::question::graded_question;
-use super::submission_form::SubmitAnswers;
+use super::quiz_result::LessonResult;
 use super::{open_attempt, use_assignment};
 use crate::simulator::context::use_simulator;
 
@@ -46,7 +46,7 @@ pub(crate) fn StepTask() -> Html {
                 { graded_question(&sim, &assignment, questions_before) }
             }
             if is_last && assignment.exercise.is_none() {
-                <SubmitAnswers assignment={assignment.clone()} />
+                <LessonResult assignment={assignment.clone()} />
             }
         </>
     }

@@ -3,26 +3,21 @@
 use quorate_core::{Phrase, phrase, text, tr};
 use quorate_lesson::LessonPrompt;
 use quorate_player::{Command, Mode, Player, ShownStep};
-use yew::{
-    Callback, Html, MouseEvent, NodeRef, classes, component, hook, html, use_effect_with,
-    use_node_ref,
-};
+use yew::{Callback, Html, MouseEvent, NodeRef, classes, component, html, use_node_ref};
 
-use super::bookmark::use_save_bookmark;
 use super::ending::{can_go_forward, finish, finish_label};
+use super::exit_lesson;
 use super::focus::{use_focus_after_leaving, use_lesson_focus};
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
-use super::progress::completed_lessons;
+use super::steps_taken::use_save_steps;
 use super::undo::{UndoButtons, use_undo_keys};
-use super::{current_example, exit_lesson};
-use crate::platform::browser::save_to_storage;
 use crate::shortcuts::{LessonKey, Shortcut};
 use crate::simulator::citation::has_side_panel;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::use_simulation::Clock;
-use crate::state::{AppAction, CompletedLessons, DisplayMode, Source};
+use crate::state::{AppAction, DisplayMode};
 use crate::widgets::{Icon, icon};
 
 /// Shows the lesson controls. If no lesson is active, offers to resume the lesson that the user
@@ -36,8 +31,7 @@ pub(crate) fn LessonBar() -> Html {
     let step = sim.current_step();
     use_lesson_focus(&sim, step.as_ref(), &continue_button);
     use_focus_after_leaving(&sim);
-    use_save_completion(&sim, step.as_ref());
-    use_save_bookmark(&sim);
+    use_save_steps(&sim);
     if sim.app.display_options.display_mode == DisplayMode::Slide {
         return html! {
             <footer class="story-bar">
@@ -132,26 +126,6 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
             </button>
         </div>
     }
-}
-
-/// Marks a built-in lesson as finished when its last step is reached.
-#[hook]
-fn use_save_completion(sim: &SimulatorContext, step: Option<&ShownStep>) {
-    let is_finished =
-        step.is_some_and(|step| step.is_last() && !step.is_prompting && step.blocker.is_none());
-    // A quiz counts only once it is solved.
-    let is_saved = current_example(sim).is_some() && !sim.app.display_options.is_embedded();
-    let source = sim.app.source().filter(|_| is_finished && is_saved);
-    let example = source.as_ref().and_then(Source::example);
-    let name = example.map(|(group, id)| format!("{group}/{id}"));
-    // The route changes before the next lesson has loaded, so the name must not be a dependency.
-    use_effect_with((sim.session.clone(), name.is_some()), move |_| {
-        if let Some(name) = &name {
-            let mut completed = completed_lessons();
-            completed.add(name);
-            save_to_storage(CompletedLessons::STORAGE_KEY, &completed.encode());
-        }
-    });
 }
 
 /// Returns the label of the continue button.

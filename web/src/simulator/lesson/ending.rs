@@ -4,7 +4,7 @@ use quorate_catalog::{
     Activity, ActivityKind, COURSE, CatalogExample, CourseLab, example, next_example,
 };
 use quorate_core::{Phrase, phrase};
-use quorate_player::Player;
+use quorate_player::{Command, Player};
 
 use super::presentation::exit_presentation;
 use super::week::place_in_week;
@@ -84,7 +84,11 @@ pub(super) fn finish_label(sim: &SimulatorContext) -> &'static Phrase<0> {
 /// A follow-up button, such as one that submits answers or returns to an assignment, takes
 /// precedence. A lazily loaded chunk renders it, so it is looked up by its attribute.
 pub(super) fn finish(sim: &SimulatorContext) {
-    if sim.app.is_opening || browser::click("[data-finish]") {
+    if sim.app.is_opening {
+        return;
+    }
+    sim.send(Command::FinishLesson);
+    if browser::click("[data-finish]") {
         return;
     }
     match sequel(sim) {

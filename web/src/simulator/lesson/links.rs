@@ -1,16 +1,16 @@
 //! Links to the next lesson, and the link that leads from a bug demo back to the previous page.
 
 use quorate_catalog::{BuiltinExercise, CatalogExample, example, next_example, protocol_title};
-use quorate_core::{text, tr};
+use quorate_core::{Language, text, tr};
 use quorate_scenario::find_protocol;
 use yew::{Html, MouseEvent, component, html};
 
-use super::example_name;
 use super::week::{next_in_course, place_in_week, week_title};
+use super::{StoredProgress, example_name};
 use crate::navigation::{assignment_item, route_to_example, route_to_step};
 use crate::simulator::bug_demo::{self, BugDemo};
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::state::{GalleryPage, Page, Route, Source};
+use crate::state::{GalleryPage, Page};
 use crate::widgets::{Icon, icon};
 
 /// Shows links to the next lesson and to the current lesson's week or gallery page.
@@ -65,20 +65,32 @@ pub(crate) fn NextLesson() -> Html {
 /// Links to the incidents and exercises that show what the takeaway states.
 fn related(sim: &SimulatorContext, current: CatalogExample) -> Html {
     let links = current.related().filter_map(|name| {
-        let (route, title) = match BuiltinExercise::from_name(name) {
-            Some(it) => {
-                let source = Source::Example(BuiltinExercise::GROUP.to_owned(), it.id.to_owned());
-                (Route::Simulator(source), text!("Exercise: {title}", title = it.title))
-            }
-            None => example(name).map(|it| (route_to_example(it), it.title().text()))?,
+        let link = if let Some(exercise) = BuiltinExercise::from_name(name) {
+            exercise_link(exercise, sim.language())
+        } else {
+            let lesson = example(name)?;
+            html! { <a href={route_to_example(lesson).fragment()}>{ sim.tr(lesson.title()) }</a> }
         };
-        let href = route.fragment();
-        Some(html! { <><a {href}>{ title.render(sim.language()) }</a>{ " · " }</> })
+        Some(html! { <>{ link }{ " · " }</> })
     });
     html! {
         if current.related().next().is_some() {
             { tr!(sim, "See it happen: ") }{ for links }
         }
+    }
+}
+
+/// Links to an exercise, with a tick if the reader has solved it.
+pub(crate) fn exercise_link(exercise: &BuiltinExercise, language: Language) -> Html {
+    let name = format!("{}/{}", BuiltinExercise::GROUP, exercise.id);
+    html! {
+        <a href={exercise.fragment()}>
+            { text!("Exercise: {title}", title = exercise.title).render(language) }
+            if StoredProgress::load().contains(&name) {
+                <span aria-hidden="true">{ "\u{a0}✓" }</span>
+                <span class="visually-hidden">{ tr!(language, " (completed)") }</span>
+            }
+        </a>
     }
 }
 

@@ -20,6 +20,7 @@ mod progress;
 mod question;
 mod speech;
 mod stage;
+mod steps_taken;
 mod strip;
 mod takeaway;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -37,7 +38,7 @@ pub(crate) use bookmark::Bookmark;
 pub(crate) use chapter_position::ChapterPosition;
 pub(crate) use ending::can_go_forward;
 pub(crate) use keys::go_forward;
-pub(crate) use links::NextLesson;
+pub(crate) use links::{NextLesson, exercise_link};
 pub(crate) use picture::LessonDiagrams;
 pub(crate) use presentation::{PresentButton, PresentItem};
 pub(crate) use progress::{
@@ -46,6 +47,7 @@ pub(crate) use progress::{
 };
 pub(crate) use question::question_with_feedback;
 pub(crate) use stage::LessonStage;
+pub(crate) use steps_taken::use_steps_taken;
 pub(crate) use strip::{LessonStrip, step_parts};
 pub(crate) use undo::UndoButtons;
 pub(crate) use week::{activity_title, next_in_course, place_in_week, week_link, week_title};

@@ -54,12 +54,20 @@ pub(crate) fn save_achievement(achievement: &Achievement) {
     save_to_storage(STORAGE_KEY, &format!("{others}{task}\t{result}\n"));
 }
 
+/// Ticks a built-in lesson.
+pub(super) fn save_completion(name: &str) {
+    let mut completed = completed_lessons();
+    completed.add(name);
+    save_to_storage(CompletedLessons::STORAGE_KEY, &completed.encode());
+}
+
 /// Reads the finished lessons from local storage.
 pub(crate) fn completed_lessons() -> CompletedLessons {
     CompletedLessons::parse(&load_from_storage(CompletedLessons::STORAGE_KEY).unwrap_or_default())
 }
 
 /// Saved progress, with one line per task: the name, a tab and the result.
+#[derive(Default)]
 pub(crate) struct StoredProgress(String);
 
 impl StoredProgress {

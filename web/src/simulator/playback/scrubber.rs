@@ -199,23 +199,20 @@ fn onkeydown(
         let clock = session.now().clock;
         let (small_step, large_step) = (end / 100, end / 10);
         let shortcut = TimelineKey::of(&event);
-        let tick = match event.key().as_str() {
-            _ if shortcut.is_some() => None,
+        let target = match event.key().as_str() {
+            _ if shortcut == Some(TimelineKey::NextMark) => Target::NextMark,
+            _ if shortcut == Some(TimelineKey::PreviousMark) => Target::PreviousMark,
             key if presentation.leaves_to_host(key) => return,
-            "ArrowRight" | "ArrowUp" => Some(clock.saturating_add(small_step).min(end)),
-            "ArrowLeft" | "ArrowDown" => Some(clock.saturating_sub(small_step)),
-            "PageUp" => Some(clock.saturating_add(large_step).min(end)),
-            "PageDown" => Some(clock.saturating_sub(large_step)),
-            "Home" => Some(0),
-            "End" => Some(recorded(&session)),
+            "ArrowRight" | "ArrowUp" => Target::Time(clock.saturating_add(small_step).min(end)),
+            "ArrowLeft" | "ArrowDown" => Target::Time(clock.saturating_sub(small_step)),
+            "PageUp" => Target::Time(clock.saturating_add(large_step).min(end)),
+            "PageDown" => Target::Time(clock.saturating_sub(large_step)),
+            "Home" => Target::Time(0),
+            "End" => Target::End,
             _ => return,
         };
         event.prevent_default();
-        session.send(Command::PauseAt(match (tick, shortcut) {
-            (Some(tick), _) => Target::Time(tick),
-            (None, Some(TimelineKey::NextMark)) => Target::NextMark,
-            (None, _) => Target::PreviousMark,
-        }));
+        session.send(Command::PauseAt(target));
     })
 }
 

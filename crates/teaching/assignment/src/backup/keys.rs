@@ -26,7 +26,7 @@ pub const PREVIEW_SUFFIX: &str = "-preview";
 pub const FINISHED: &str = "quorate-finished";
 /// The results of questions and exercises outside assignments, one on each line, as in a backup.
 pub const RESULTS: &str = "quorate-progress";
-/// The step at which the reader left the course. A backup omits it.
+/// The place from which the reader continues the course. A backup has a line for it.
 pub const BOOKMARK: &str = "quorate-bookmark";
 /// The students who have used the browser.
 pub const STUDENTS: &str = "quorate-students-v1";

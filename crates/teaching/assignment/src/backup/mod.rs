@@ -285,8 +285,11 @@ impl Merger<'_> {
         Some(())
     }
 
-    /// Adds the file's finished lessons and results.
+    /// Adds the file's finished lessons and results, and its place in the course if there is none.
     fn achievements(&mut self) {
+        if let Some(bookmark) = self.file.get(keys::BOOKMARK) {
+            self.documents.entry(keys::BOOKMARK.into()).or_insert_with(|| bookmark.clone());
+        }
         for key in [keys::FINISHED, keys::RESULTS] {
             let separator = if key == keys::FINISHED { " " } else { "\n" };
             let [stored, mut added] = [&self.documents, self.file].map(|documents| {

@@ -2,11 +2,13 @@
 //!
 //! `state` tracks the steps that have been reached, and `sync` keeps it true when the user seeks or
 //! acts. `transition` paces the motion between two steps, and `scene` directs the picture.
+//! `progress` tells the reader's own steps from other ways to arrive at a step.
 
 #[cfg(test)]
 mod course_tests;
 #[cfg(test)]
 mod invitation_tests;
+mod progress;
 mod scene;
 #[cfg(test)]
 mod scene_tests;
@@ -26,6 +28,7 @@ use quorate_simulator::Action;
 
 use crate::mode::ModeState;
 use crate::{Player, Session};
+pub use progress::StepTaken;
 pub use scene::Scene;
 pub(crate) use state::LessonState;
 pub use state::{Blocker, ShownStep};

@@ -91,6 +91,14 @@ impl Session {
         self.timeline.step_back();
     }
 
+    /// The latest time that has been played or has an action. A reopened run has been played only
+    /// up to its position.
+    pub(crate) fn end_tick(&self) -> Tick {
+        let branch = self.timeline.branch();
+        let last_action = branch.actions().last().map_or(0, |scheduled| scheduled.at.tick);
+        branch.frontier().tick.max(last_action)
+    }
+
     /// The time of the next event.
     pub(crate) fn next_tick(&mut self) -> Option<Tick> {
         self.timeline.next_tick()

@@ -6,7 +6,7 @@ use quorate_assignment::{Activity, Progress, Solution, Variant};
 use quorate_catalog::BuiltinExercise;
 use quorate_core::{Language, tr};
 use quorate_lesson::{DeadEnd, Exercise};
-use quorate_player::{Mode, Session};
+use quorate_player::{Mode, Player, Session};
 use quorate_scenario::Scenario;
 use yew::{Html, Properties, component, hook, html, use_context, use_effect_with, use_memo};
 
@@ -18,6 +18,7 @@ use crate::pages::assignment::view::alert;
 use crate::platform::browser::use_sliced_memo;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::exercise::Attempt;
+use crate::simulator::lesson::use_steps_taken;
 use crate::state::{AppAction, Page, use_app};
 use crate::widgets::{HEADER_BUTTONS, Icon, Portal, icon};
 
@@ -155,9 +156,9 @@ fn use_lesson_completion(sim: &SimulatorContext, item: Option<Rc<Item>>) {
         Some(Activity::Lesson(_)) => true,
         _ => false,
     };
-    let is_at_end = sim.current_step().is_some_and(|step| step.is_last());
-    use_effect_with(item.filter(|item| is_at_end && is_lesson(item)), |item| {
-        if let Some(item) = item {
+    let item = item.filter(is_lesson);
+    use_steps_taken(&sim.session, item.clone(), move |_, step| {
+        if let Some(item) = item.as_ref().filter(|_| step.is_last) {
             item.work.update_answer(&item.id, |answer| answer.finished = true);
         }
     });
@@ -170,13 +171,17 @@ fn use_unfinished_attempt(sim: &SimulatorContext, item: Option<Rc<Item>>) {
     let actions = sim.session.read(|session| session.timeline().branch().actions().to_vec());
     let session = sim.session.clone();
     use_effect_with(
-        (item, actions, session.mode() == Mode::Exercise),
-        move |(item, actions, has_exercise)| {
+        (item, actions, session.mode() == Mode::Exercise, session.player(Player::is_users_run)),
+        move |(item, actions, has_exercise, is_users_run)| {
             let Some(item) = item.as_ref().filter(|_| *has_exercise) else { return };
             let Some(exercise) = item.exercise_for(&session.read(Session::scenario)) else {
                 return;
             };
             let actions = exercise.student_actions(actions);
+            // An old link to the untouched exercise must not erase the saved attempt.
+            if actions.is_empty() && !is_users_run {
+                return;
+            }
             let attempt = actions.last().map(|last| Solution::new(exercise, actions, last.at.tick));
             item.work.update_answer(&item.id, |answer| {
                 if !answer.finished {
@@ -193,7 +198,7 @@ pub(crate) fn SavedSolution() -> Html {
     let (sim, item) = (use_simulator(), use_item());
     let attempt = use_context::<Attempt>();
     let solution = use_sliced_memo((item.clone(), attempt), async |(item, attempt)| {
-        let Attempt { assignment, actions, tick } = attempt.as_ref()?;
+        let Attempt { assignment, actions, tick, .. } = attempt.as_ref()?;
         let exercise = item.as_ref()?.exercise_for(&assignment.handout())?;
         // Check against the goal in the saved assignment, because the goal in the URL may be
         // outdated.
