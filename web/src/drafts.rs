@@ -8,12 +8,15 @@ use quorate_assignment::backup::keys::{
     DRAFT, DRAFT_INDEX, DRAFT_RUN, HISTORY, Kind, STEP, STEP_PASSED, STEP_TESTS,
 };
 
+use crate::platform::browser::tab_storage;
 use crate::platform::browser::work_storage::{has_unsaved, hold_back, read, write};
 
 /// The file extension for Rhai source files.
 pub(crate) const EXTENSION: &str = ".rhai";
 /// Starts the line of a stored run that says which actions are the user's.
 const RECORD_COMMENT: &str = "# record ";
+/// The prefix of the keys for the runs of templates and lab steps.
+const TAB_RUN: &str = "quorate-run:";
 
 /// True if reloading the page would lose some of the user's code.
 pub(crate) fn has_unsaved_changes() -> bool {
@@ -25,6 +28,43 @@ pub(crate) fn has_unsaved_changes() -> bool {
 /// True if the file name has the Rhai source extension.
 pub(crate) fn is_source_file(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(EXTENSION)
+}
+
+// ---- Runs
+
+/// A document's latest run. The next run reuses its seed and actions.
+pub(crate) struct StoredRun {
+    pub(crate) script: String,
+    /// The player's record of which actions are the user's.
+    pub(crate) record: Option<String>,
+}
+
+impl StoredRun {
+    fn parse(text: String) -> Self {
+        match text.strip_prefix(RECORD_COMMENT).and_then(|rest| rest.split_once('\n')) {
+            Some((record, script)) => Self { script: script.into(), record: Some(record.into()) },
+            None => Self { script: text, record: None },
+        }
+    }
+
+    /// The record is a comment, so the text is still a script.
+    fn encode(&self) -> String {
+        match &self.record {
+            Some(record) => format!("{RECORD_COMMENT}{record}\n{}", self.script),
+            None => self.script.clone(),
+        }
+    }
+}
+
+/// Returns this tab's latest run of the template or lab step with this name. A new tab starts with
+/// the original run.
+pub(crate) fn load_tab_run(name: &str) -> Option<StoredRun> {
+    tab_storage::read(&format!("{TAB_RUN}{name}")).map(StoredRun::parse)
+}
+
+/// Stores or deletes the run that [`load_tab_run`] returns.
+pub(crate) fn save_tab_run(name: &str, run: Option<&StoredRun>) {
+    tab_storage::write(&format!("{TAB_RUN}{name}"), run.map(StoredRun::encode).as_deref());
 }
 
 // ---- Drafts
@@ -66,20 +106,14 @@ fn run_key(number: u32) -> String {
     format!("{DRAFT_RUN}{number}")
 }
 
-/// Returns the script of a draft's latest run, and the player's record of it, which may be empty.
-/// The next run reuses its seed and actions.
-pub(crate) fn load_run(number: u32) -> Option<(String, String)> {
-    let text = read(&run_key(number))?;
-    match text.strip_prefix(RECORD_COMMENT).and_then(|rest| rest.split_once('\n')) {
-        Some((record, script)) => Some((script.to_owned(), record.to_owned())),
-        None => Some((text, String::new())),
-    }
+/// Returns a draft's latest run.
+pub(crate) fn load_run(number: u32) -> Option<StoredRun> {
+    read(&run_key(number)).map(StoredRun::parse)
 }
 
-/// Stores a draft's latest run. The record is a comment, so the stored text is still a script.
-pub(crate) fn save_run(number: u32, script: &str, record: Option<&str>) {
-    let comment = record.map_or_default(|record| format!("{RECORD_COMMENT}{record}\n"));
-    write(&run_key(number), Some(&(comment + script)));
+/// Stores a draft's latest run.
+pub(crate) fn save_run(number: u32, run: &StoredRun) {
+    write(&run_key(number), Some(&run.encode()));
 }
 
 fn update(number: u32, code: Option<&str>) {
@@ -116,11 +150,11 @@ pub(crate) fn import(code: &str) -> u32 {
 pub(crate) fn import_with_run(code: &str, script: &str) -> u32 {
     let code = normalize(code);
     let is_same = |number: &u32| {
-        has_code(*number, &code) && load_run(*number).is_some_and(|(stored, _)| stored == script)
+        has_code(*number, &code) && load_run(*number).is_some_and(|run| run.script == script)
     };
     draft_numbers().into_iter().find(is_same).unwrap_or_else(|| {
         let number = create(&code);
-        save_run(number, script, None);
+        save_run(number, &StoredRun { script: script.to_owned(), record: None });
         number
     })
 }
@@ -209,8 +243,9 @@ pub(crate) fn withdraw_pass(name: &str, failing_source: &str) {
     write(&tests_version_key(name), None);
 }
 
-/// Deletes the saved code for a step.
+/// Deletes the saved code for a step, and the run that contains it.
 pub(crate) fn delete_step(name: &str) {
+    save_tab_run(name, None);
     write(&step_key(name), None);
     forget_history(&step_key(name));
     write(&tests_version_key(name), None);

@@ -4,11 +4,11 @@ use quorate_catalog::{Entry, Template, find_template, templates};
 use quorate_core::{Language, phrase, text};
 use quorate_custom_protocol::{API_VERSION, Diagnostic, TokenKind, compile, tokenize};
 use quorate_guided_labs::{Step, find_step};
-use quorate_player::{initial_scenario, initial_setup};
-use quorate_scenario::{Scenario, decode};
+use quorate_player::{Player, Session, initial_scenario, initial_setup};
+use quorate_scenario::{Scenario, decode, script};
 
 use super::starter::{earlier_code, starter};
-use crate::drafts;
+use crate::drafts::{self, StoredRun};
 use crate::state::{EditorPage, Route};
 
 /// The seed of a draft's first run.
@@ -88,7 +88,11 @@ impl Document {
     pub(super) fn save(self, code: &str) -> Self {
         match self {
             Self::Draft(number) => drafts::save(number, code),
-            Self::Template(_) => return Self::Draft(drafts::create(code)),
+            Self::Template(template) => {
+                // The draft takes over the run.
+                drafts::save_tab_run(template.id, None);
+                return Self::Draft(drafts::create(code));
+            }
             Self::Step(step) => drafts::save_step(&step.to_string(), code),
         }
         self
@@ -105,15 +109,27 @@ impl Document {
     /// Returns the scenario that provides the seed and actions for the document's first run, and
     /// the player's record of it.
     pub(super) fn initial_run(self, language: Language) -> Option<(Scenario, String)> {
+        let stored = match self {
+            Self::Draft(number) => drafts::load_run(number),
+            Self::Template(template) => drafts::load_tab_run(template.id),
+            Self::Step(step) => drafts::load_tab_run(&step.to_string()),
+        };
+        if let Some(StoredRun { script, record }) = stored {
+            return Some((decode(&script, &[]).ok()?.scenario, record.unwrap_or_default()));
+        }
+        // A topic's lesson may enable a bug or disable the workload, so use its defaults.
+        let template = self.template().filter(|template| Entry::find(template.id).is_none())?;
+        Some((template.scenario(language)?, String::new()))
+    }
+
+    /// Stores the run for [`Self::initial_run`].
+    pub(super) fn save_run(self, player: &Player) {
+        let record = player.sessions().any(Session::is_changed).then(|| player.record());
+        let run = StoredRun { script: script(&player.scenario()), record };
         match self {
-            Self::Draft(number) => {
-                let (script, record) = drafts::load_run(number)?;
-                Some((decode(&script, &[]).ok()?.scenario, record))
-            }
-            // A topic's lesson may enable a bug or disable the workload, so use its defaults.
-            Self::Template(template) if Entry::find(template.id).is_some() => None,
-            Self::Template(template) => Some((template.scenario(language)?, String::new())),
-            Self::Step(_) => None,
+            Self::Draft(number) => drafts::save_run(number, &run),
+            Self::Template(template) => drafts::save_tab_run(template.id, Some(&run)),
+            Self::Step(step) => drafts::save_tab_run(&step.to_string(), Some(&run)),
         }
     }
 

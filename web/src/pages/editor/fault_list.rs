@@ -65,8 +65,8 @@ pub(super) fn BugSwitches() -> Html {
 
 fn run_without_faults(workspace: &Workspace) {
     let document = workspace.document();
-    // The run may be a replay of a failed test, which has its own settings. Therefore, also reset
-    // the network settings and the number of nodes.
+    // A lab step returns to its original run, because a failed test's replay has its own network
+    // settings and number of nodes.
     let default_scenario = document.step().and_then(|_| document.scenario(&workspace.code()).ok());
     workspace.run_with(|scenario| match default_scenario {
         Some(default_scenario) => *scenario = default_scenario,

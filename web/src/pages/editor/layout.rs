@@ -13,7 +13,7 @@ use super::guide::Guide;
 use super::header::HeaderItems;
 use super::inspector::{Inspector, StepInspector};
 use super::state_table::StateTable;
-use super::workspace::use_workspace;
+use super::workspace::{RunKind, Workspace, use_workspace};
 use crate::shortcuts::{EditorKey, Shortcut};
 use crate::simulator::cluster_view::{ClusterView, Narration, NoticeBar};
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -29,8 +29,9 @@ pub(super) fn Layout() -> Html {
     use_quiet_run_pause(&sim);
     let step = workspace.document().step();
     // After an action, the steps of a failure no longer describe the run.
-    let failure = (*workspace.failure).clone().filter(|_| !sim.session.read(Session::is_changed));
-    let close_failure = workspace.command(|workspace| workspace.failure.set(None));
+    let failure = workspace.failure().cloned().filter(|_| !sim.session.read(Session::is_changed));
+    let close_failure = workspace.command(|workspace| workspace.switch_to(RunKind::Own));
+    let switch = run_switch(&sim, &workspace);
     let class = classes!(
         "lab",
         "workspace",
@@ -64,6 +65,9 @@ pub(super) fn Layout() -> Html {
                 if let Some(failure) = failure.clone() {
                     <FailureView ..failure />
                 } else {
+                    if let Some(switch) = switch {
+                        { switch }
+                    }
                     { run_view(&sim, step.is_some()) }
                 }
             </section>
@@ -83,6 +87,25 @@ pub(super) fn Layout() -> Html {
             <Announcer />
         </main>
     }
+}
+
+/// Switches between the user's own run and the replay of a failed test, once there is one.
+fn run_switch(sim: &SimulatorContext, workspace: &Workspace) -> Option<Html> {
+    let shown = workspace.shown_run()?;
+    let button = |kind: RunKind, label: &'static str| {
+        html! {
+            <button type="button" aria-pressed={(kind == shown).to_string()}
+                onclick={workspace.command(move |workspace| workspace.switch_to(kind))}>
+                { label }
+            </button>
+        }
+    };
+    Some(html! {
+        <div class="segmented workspace-runs" role="group" aria-label={tr!(sim, "Run to show")}>
+            { button(RunKind::Own, tr!(sim, "Your run")) }
+            { button(RunKind::Replay, tr!(sim, "Failed test")) }
+        </div>
+    })
 }
 
 fn run_view(sim: &SimulatorContext, is_lab: bool) -> Html {

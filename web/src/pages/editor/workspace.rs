@@ -19,18 +19,19 @@ use yew::{
 use super::code_area::EditorRef;
 use super::document::Document;
 use super::failure::FailedRun;
+use super::lab_list::is_completed;
 use super::rerun::repeat;
-use crate::drafts;
 use crate::jobs::{
     FaultLevel, JobHandle, JobPhase, JobReport, JobRequest, LabTestsRequest, RandomTestRequest,
     use_job,
 };
-use crate::lab_passes::save_result;
+use crate::lab_passes::{is_pass, save_result};
 use crate::navigation::replace;
 use crate::platform::browser::{self, ScrollAlignment, scroll_into_view};
 use crate::session::SessionHandle;
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::counterexample::{Counterexample, Trace};
+use crate::simulator::lesson::Bookmark;
 use crate::simulator::rendering::ClusterRenderer;
 use crate::simulator::use_simulation::{use_now, use_pending_seek};
 use crate::state::{AppAction, AppContext, Notice, Panel, Selection, Side, use_app};
@@ -53,13 +54,29 @@ pub(super) struct Workspace {
     error: UseStateHandle<Option<Diagnostic>>,
     /// The warnings about the code in the editor, as of the last pause in typing.
     pub(super) warnings: UseStateHandle<Vec<Diagnostic>>,
-    session: UseStateHandle<Option<SessionHandle>>,
+    /// The document's own run, which is stored.
+    own_run: UseStateHandle<Option<SessionHandle>>,
+    /// The run of a failed test, which is not.
+    replay: UseStateHandle<Option<Replay>>,
     /// The source code at the time of the latest test run.
     tested_code: UseStateHandle<Rc<str>>,
-    /// The failed test whose run is open, while it replaces the instructions.
-    pub(super) failure: UseStateHandle<Option<FailedRun>>,
     pub(super) tests: JobHandle,
     pub(super) editor: EditorRef,
+}
+
+/// One of the two runs that the editor can show.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RunKind {
+    Own,
+    Replay,
+}
+
+#[derive(Clone, PartialEq)]
+struct Replay {
+    session: SessionHandle,
+    /// The explanation of a failed lab test, which replaces the instructions.
+    failure: Option<FailedRun>,
+    is_shown: bool,
 }
 
 /// Returns the enclosing workspace.
@@ -81,10 +98,37 @@ impl Workspace {
         self.error.as_ref()
     }
 
+    fn shown_replay(&self) -> Option<&Replay> {
+        self.replay.as_ref().filter(|replay| replay.is_shown)
+    }
+
+    /// The run that is shown.
+    fn session(&self) -> Option<&SessionHandle> {
+        self.shown_replay().map(|replay| &replay.session).or(self.own_run.as_ref())
+    }
+
+    /// Says which run is shown, if there are two.
+    pub(super) fn shown_run(&self) -> Option<RunKind> {
+        let replay = self.replay.as_ref()?;
+        Some(if replay.is_shown { RunKind::Replay } else { RunKind::Own })
+    }
+
+    /// Shows one of the two runs where the user left it.
+    pub(super) fn switch_to(&self, kind: RunKind) {
+        let Some(replay) = (*self.replay).clone() else { return };
+        self.replay.set(Some(Replay { is_shown: kind == RunKind::Replay, ..replay }));
+        self.reset_view();
+    }
+
+    /// The failed lab test whose run is shown.
+    pub(super) fn failure(&self) -> Option<&FailedRun> {
+        self.shown_replay()?.failure.as_ref()
+    }
+
     /// True if the current run uses the code that is in the editor, so that its line numbers are
     /// valid.
     pub(super) fn is_run_current(&self) -> bool {
-        let source = self.session.as_ref().and_then(|it| it.read(Session::custom_source));
+        let source = self.session().and_then(|session| session.read(Session::custom_source));
         source.is_some_and(|source| source.code.trim_end() == self.code.trim_end())
     }
 
@@ -105,7 +149,7 @@ impl Workspace {
         self.error.set(None);
         let saved_document = self.document().save(code);
         if self.document.replace(saved_document) != saved_document {
-            self.save_current_run();
+            self.save_own_run();
             replace(saved_document.route(), &self.app.dispatcher());
         }
     }
@@ -124,23 +168,14 @@ impl Workspace {
     }
 
     pub(super) fn pause(&self) {
-        self.session.iter().for_each(|it| it.send(Command::Pause));
-    }
-
-    fn scenario(&self) -> Option<Scenario> {
-        self.session.as_ref().map(|it| it.player(Player::scenario))
-    }
-
-    fn save_current_run(&self) {
-        if let Some(session) = &*self.session {
-            session.player(|player| self.save_run(player));
+        if let Some(session) = self.session() {
+            session.send(Command::Pause);
         }
     }
 
-    fn save_run(&self, player: &Player) {
-        if let Document::Draft(number) = self.document() {
-            let record = player.sessions().any(Session::is_changed).then(|| player.record());
-            drafts::save_run(number, &script(&player.scenario()), record.as_deref());
+    fn save_own_run(&self) {
+        if let Some(session) = &*self.own_run {
+            session.player(|player| self.document().save_run(player));
         }
     }
 
@@ -158,8 +193,8 @@ impl Workspace {
         result.ok()
     }
 
-    /// Restarts the run with the current code, keeping the seed and the actions. Returns false if
-    /// the code does not compile.
+    /// Restarts the shown run with the current code, keeping the seed and the actions. Returns
+    /// false if the code does not compile.
     pub(super) fn run(&self) -> bool {
         self.run_with(|_| {})
     }
@@ -167,13 +202,19 @@ impl Workspace {
     /// Like [`Self::run`], but first applies `change` to the scenario.
     pub(super) fn run_with(&self, change: impl FnOnce(&mut Scenario)) -> bool {
         let Some(compiled_scenario) = self.compile() else { return false };
-        let mut scenario = match self.scenario() {
-            Some(previous) => repeat(&previous, compiled_scenario),
+        let mut scenario = match self.session() {
+            Some(previous) => repeat(&previous.player(Player::scenario), compiled_scenario),
             None => compiled_scenario,
         };
         change(&mut scenario);
-        let record = self.session.as_ref().map(|it| it.player(|old| old.record_for(&scenario)));
-        self.show(open_run(scenario, &record.unwrap_or_default()), true);
+        let record = self.session().map(|run| run.player(|old| old.record_for(&scenario)));
+        let session = self.start(open_run(scenario, &record.unwrap_or_default()), true);
+        if self.shown_replay().is_some() {
+            self.show_replay(session, None);
+        } else {
+            session.player(|player| self.document().save_run(player));
+            self.own_run.set(Some(session));
+        }
         true
     }
 
@@ -183,7 +224,7 @@ impl Workspace {
         let autoplay = self.app.animates();
         let open = if autoplay { Session::replay } else { Session::open };
         self.app.dispatch(AppAction::Select(Selection::Nothing));
-        self.show(Player::new(open(decoded.scenario), None), autoplay);
+        self.show_replay(self.start(Player::new(open(decoded.scenario), None), autoplay), None);
     }
 
     /// Opens a failed lab test at its violation. A run without one, such as a run whose property
@@ -197,29 +238,32 @@ impl Workspace {
         let mut session = Session::open(decoded.scenario);
         session.seek_site(&trace.site);
         self.app.dispatch(AppAction::Select(Selection::Nothing));
-        let session = self.show(Player::new(session, None), false);
-        let shown = Counterexample { session, trace: Rc::new(trace) };
-        self.failure.set(Some(FailedRun {
-            step,
-            shown,
-            message: run.message.clone(),
-            ballots: run.ballots.clone(),
-        }));
+        let session = self.start(Player::new(session, None), false);
+        let shown = Counterexample { session: session.clone(), trace: Rc::new(trace) };
+        let failure =
+            FailedRun { step, shown, message: run.message.clone(), ballots: run.ballots.clone() };
+        self.show_replay(session, Some(failure));
     }
 
-    fn show(&self, mut player: Player, autoplay: bool) -> SessionHandle {
-        self.save_run(&player);
+    fn show_replay(&self, session: SessionHandle, failure: Option<FailedRun>) {
+        self.replay.set(Some(Replay { session, failure, is_shown: true }));
+    }
+
+    /// Prepares a new run and the page for each other.
+    fn start(&self, mut player: Player, autoplay: bool) -> SessionHandle {
         player.start(self.app.player_settings(), autoplay);
-        let session = SessionHandle::new(player);
-        self.session.set(Some(session.clone()));
-        self.failure.set(None);
+        self.reset_view();
+        reveal(".workspace-view");
+        SessionHandle::new(player)
+    }
+
+    /// Closes whatever refers to the run that was shown.
+    fn reset_view(&self) {
         if !matches!(self.app.run.selection, Selection::Node(_)) {
             self.app.dispatch(AppAction::Select(Selection::Nothing));
         }
         self.app.dispatch(AppAction::CloseMenu);
         self.app.dispatch(AppAction::ClearPartition);
-        reveal(".workspace-view");
-        session
     }
 
     /// Runs the tests for the current guided lab step. Outside guided labs, starts randomized
@@ -227,8 +271,11 @@ impl Workspace {
     pub(super) fn test(&self) {
         let Some(scenario) = self.compile() else { return };
         self.tested_code.set(self.code());
-        self.failure.set(None);
-        self.pause();
+        // The replay belongs to the previous test.
+        self.replay.set(None);
+        if let Some(session) = &*self.own_run {
+            session.send(Command::Pause);
+        }
         reveal(".test-results");
         let Document::Step(step) = self.document() else {
             return self.tests.start(JobRequest::RandomTest(RandomTestRequest {
@@ -266,6 +313,9 @@ impl Workspace {
         };
         let on_report = Callback::from(move |report| {
             if let JobReport::LabTests(report) = report {
+                if is_pass(&report) && !is_completed(step) {
+                    Bookmark::move_to(&step.to_string(), None);
+                }
                 save_result(step, &code, &report);
             }
         });
@@ -303,7 +353,7 @@ pub(super) fn WorkspaceProvider(props: &WorkspaceProps) -> Html {
     let app = use_app();
     let (document, language) = (props.document.get(), app.language());
     let code = use_state_eq(|| Rc::<str>::from(document.initial_code(language)));
-    let session = use_state(|| {
+    let own_run = use_state(|| {
         // If the code does not compile, fall back to an empty protocol so that the cluster view
         // still shows nodes.
         let compiled_scenario = document.scenario(&code).or_else(|_| document.scenario("")).ok()?;
@@ -322,9 +372,9 @@ pub(super) fn WorkspaceProvider(props: &WorkspaceProps) -> Html {
         code,
         error: use_state_eq(|| None),
         warnings: use_state_eq(Vec::new),
-        session,
+        own_run,
+        replay: use_state_eq(|| None),
         tested_code: use_state_eq(Rc::default),
-        failure: use_state_eq(|| None),
         tests: use_job(),
         editor: (*use_state(EditorRef::default)).clone(),
     };
@@ -332,7 +382,7 @@ pub(super) fn WorkspaceProvider(props: &WorkspaceProps) -> Html {
     use_live_check(&workspace);
     use_required_thorough_test(&workspace);
     use_changes_from_other_tabs(&workspace);
-    let Some(session) = (*workspace.session).clone() else { return Html::default() };
+    let Some(session) = workspace.session().cloned() else { return Html::default() };
     html! {
         <ContextProvider<Workspace> context={workspace}>
             <RunProvider {session}>{ props.children.clone() }</RunProvider>
@@ -428,9 +478,11 @@ fn RunProvider(props: &RunProps) -> Html {
     };
     use_pending_seek(&sim);
     let workspace = use_workspace();
-    use_effect_with(sim.player(Player::edit_count), move |edit_count| {
+    let own_run = (*workspace.own_run).clone();
+    let edit_count = own_run.as_ref().map_or(0, |session| session.player(Player::edit_count));
+    use_effect_with((own_run, edit_count), move |(_, edit_count)| {
         if *edit_count > 0 {
-            workspace.save_current_run();
+            workspace.save_own_run();
         }
     });
     html! {

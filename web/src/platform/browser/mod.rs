@@ -16,6 +16,7 @@ mod scroll;
 pub(crate) mod speech;
 pub(crate) mod storage;
 pub(crate) mod svg;
+pub(crate) mod tab_storage;
 mod use_animation_frames;
 mod use_drag;
 mod use_element_size;
