@@ -85,6 +85,7 @@ mod lessons;
 mod limits;
 mod links;
 mod loading;
+mod looking;
 mod manual_delivery;
 mod manual_images;
 mod merging;

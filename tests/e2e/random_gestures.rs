@@ -1,16 +1,18 @@
 //! Clicks, double-clicks, fills in fields, undoes and reloads at random, and checks that the page
 //! keeps the user's work:
 //!
-//! 1. A reload changes nothing.
+//! 1. A reload changes nothing, even right after a gesture.
 //! 2. What is shown is what is used.
 //! 3. One gesture is one reversible step.
+//! 4. Opening a search hit, a replay or a preview changes nothing that is stored.
 //!
 //! The player's own random tests check the same for many more runs, as far as that needs no page.
 
 use quorate_test_tiers::seeds;
 use serde_json::Value;
 
-use crate::editor::wait_for_initial_code;
+use crate::editor::{paste, wait_for_initial_code};
+use crate::looking::FAILS_AFTER_RESTART;
 use crate::page::{Page, PageBuilder};
 
 const ROUNDS: u64 = 2;
@@ -99,6 +101,7 @@ const RANDOM_USER: &str = r#"{
     };
 
     const AREAS = '.tool-row, .node-stepper, .lesson-editor ol, .item-list, .add-item';
+    const areas = () => sessionStorage.areas ?? AREAS;
     const CONTROLS = 'button, select, textarea, input';
     // These change the run's mode or view, or are part of the checks.
     const SKIPPED = /^(Undo|Redo|More|Partition|Custom request|Browse|Paste)/;
@@ -127,7 +130,7 @@ const RANDOM_USER: &str = r#"{
             if (item) await click(item);
             return true;
         }
-        const controls = all(`:is(${AREAS}) :is(${CONTROLS})`);
+        const controls = all(`:is(${areas()}) :is(${CONTROLS})`);
         const target = pick(controls.filter((it) => !SKIPPED.test(name(it))));
         if (target.matches('select')) {
             await choose(target, below(target.length));
@@ -194,18 +197,68 @@ const RANDOM_USER: &str = r#"{
         await closePopups();
     };
 
+    const appears = async (find) => {
+        for (let attempt = 0; !find(); attempt++) {
+            if (attempt === 1200) throw `timed out waiting for ${find}`;
+            await sleep(25);
+        }
+        await settle();
+        return find();
+    };
+    const openSearchHit = async () => {
+        const [page, query] = [one('main').className, pick(QUERIES)];
+        location.hash = `#/gallery/search?q=${query}`;
+        const hits = () => all('.result-list a[href*="stop="]');
+        await appears(() => hits()[0]);
+        const hit = pick(hits());
+        log(`open ${hit.hash}`);
+        await click(hit);
+        await appears(() => one('.story-strip.is-step'));
+        history.go(-2);
+        await appears(() => one('main')?.className === page && !one('.result-list'));
+    };
+    const watchReplay = async () => {
+        log('Watch replay');
+        await click(button('Test'));
+        await appears(() => /after minimization/.test(one('.test-failure')?.textContent));
+        await click(button('Watch replay'));
+        await appears(() => /restarts/.test(one('.fault-list')?.textContent));
+        if (button('Your run')) await click(button('Your run'));
+    };
+    const preview = async () => {
+        log('Preview as a student');
+        await click(button('Preview as a student'));
+        // An invalid draft shows its error instead.
+        if (!one('dialog[open]') && one('.add-item')) return;
+        await click(await appears(() => all('a').find((it) => name(it) === 'Back to editing')));
+        await appears(() => one('.add-item'));
+    };
+    const QUERIES = ['death certificate', 'data loss', 'majority', 'heartbeat'];
+    // A preview has answers of its own, and the other two keys are no work.
+    const storedWork = () => Object.entries(localStorage)
+        .filter(([key]) => !/^quorate(-mirrored)?$|-preview$/.test(key)).sort();
+    const look = async () => {
+        const [stored, shown] = [storedWork(), work()];
+        if (one('.workspace:not(.has-guide)')) await watchReplay();
+        if (one('.add-item')) await preview();
+        await openSearchHit();
+        expect('looking must change nothing that is stored', storedWork(), stored);
+        await expectWork('looking must keep the work', shown);
+    };
+
     window.user = {
         reseed(seed) {
             state = Math.imul(seed + 1, 0x9e3779b1) >>> 0;
         },
-        async takeStep() {
+        async takeStep(looks = false) {
             const before = work();
             const isReversible = await gesture();
             await closePopups();
             const after = work();
+            if (looks) await look();
             // In the protocol editor, Ctrl+Z belongs to the code.
             if (!isReversible || isSame(before, after) || one('.workspace')) return;
-            if (below(3) === 0) return;
+            if (!looks && below(3) === 0) return;
             log('undo, redo');
             await press('z', true);
             await expectWork('one undo must reverse one gesture', before);
@@ -228,9 +281,11 @@ const RANDOM_USER: &str = r#"{
             return result;
         },
         async prepareReload() {
+            // No user is as fast as this one, whose updates of the URL may have to wait.
+            await sleep(1000);
+            await gesture();
+            await closePopups();
             const probed = below(2) ? await this.probe() : null;
-            // The URL follows after a delay.
-            await sleep(700);
             log('reload');
             sessionStorage.expected = JSON.stringify({ kept: work(), probed });
         },
@@ -263,9 +318,10 @@ fn check(url: &str, ready: &str, start: fn(&Page)) {
         for round in 0..ROUNDS {
             page.select(ready);
             call(&page, seed, &format!("reseed({})", seed * ROUNDS + round));
-            for _ in 0..GESTURES_PER_ROUND {
+            for _ in 1..GESTURES_PER_ROUND {
                 call(&page, seed, "takeStep()");
             }
+            call(&page, seed, "takeStep(true)");
             call(&page, seed, "submit()");
             reload(&page, seed, ready);
         }
@@ -320,12 +376,25 @@ fn the_composer_keeps_the_users_work() {
     });
 }
 
+/// Most gestures make a question invalid, and then there is no preview.
+#[test]
+fn the_composer_keeps_the_users_work_across_previews() {
+    check("#/assignment/compose?weeks=1", ".item-list", |page| {
+        page.select(".item-list");
+        page.evaluate("sessionStorage.areas = '.item-list'");
+    });
+}
+
 #[test]
 fn the_protocol_editor_keeps_the_users_work() {
     check("#/editor", ".tool-row", |page| {
         wait_for_initial_code(page);
-        let edit = "document.querySelector('.ace_editor').env.editor.insert('// note\\n')";
-        page.evaluate(edit);
+        paste(page, FAILS_AFTER_RESTART);
         page.find("button", "Run").click();
     });
+}
+
+#[test]
+fn a_lab_step_keeps_the_users_work() {
+    check("#/editor/labs/broadcast/1", ".tool-row", wait_for_initial_code);
 }
