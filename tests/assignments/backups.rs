@@ -12,7 +12,9 @@ use quorate_assignment::{
 use quorate_core::Language::English;
 use quorate_tests::repository;
 
-use super::common::{grade, grade_inputs, grades, publish, publish_file, salt, solve, text_input};
+use super::common::{
+    grade, grade_inputs, grades, open_old, publish, publish_file, salt, solve, text_input,
+};
 use super::review::{link, quiz};
 
 const WORK: &str = "quorate-work-v1:a";
@@ -518,7 +520,7 @@ fn released_gradebooks_keep_their_conflicts_and_corrections() {
             text_input("grades.csv", sheet.trim_start_matches('\u{feff}'), InputRole::Scores);
         let mut book = grade_inputs(&publish_file(&store[keys::GRADED]), vec![input]);
         let mut saved = Decisions::new();
-        book.upgrade_decisions(&mut old, &mut saved, salt());
+        open_old(&mut book, &mut old, &mut saved);
         let mut regrade = |book: &mut Gradebook, changes: Decisions| {
             saved.extend(changes);
             book.apply_imported(&mut saved, salt());
@@ -558,8 +560,8 @@ fn released_gradebook_keeps_its_packed_histories_and_undoes_its_import() {
     };
 
     let mut recorded = Decisions::new();
-    let book = grade_inputs(&published, vec![class.clone(), sheet.clone()]);
-    book.upgrade_decisions(&mut old, &mut recorded, salt());
+    let mut book = grade_inputs(&published, vec![class.clone(), sheet.clone()]);
+    open_old(&mut book, &mut old, &mut recorded);
     assert_eq!(old, Decisions::new());
 
     let mut saved = recorded.clone();

@@ -135,7 +135,7 @@ fn unzip(bytes: &[u8]) -> Vec<Input> {
         Archive::Files(files) => Vec::from_iter(files.into_iter().map(|(path, bytes)| {
             let text = String::from_utf8(bytes.expect("a valid entry")).expect("UTF-8");
             Input::new(
-                &String::from_utf8_lossy(&path),
+                &String::from_utf8_lossy(&path.bytes),
                 FileContent::Text(text),
                 InputRole::Collected,
             )
@@ -208,7 +208,7 @@ fn write_class(form: Form, attempts: &[&Attempt]) -> Vec<Input> {
 
 fn exported_grades(book: &Gradebook) -> BTreeMap<String, String> {
     let plan = overwrite_all(book, Lms::Canvas);
-    let rows = Table::parse(&plan.to_csv()).rows;
+    let rows = Table::parse(&plan.file(0)).rows;
     assert_eq!(rows.len() + plan.preview().withheld, 2 + STUDENTS);
     rows[2..].iter().map(|row| (row.cells[2].clone(), row.cells[5].clone())).collect()
 }

@@ -1,8 +1,10 @@
 //! Helpers that build assignments and submissions.
 
+use quorate_assignment::backup::keys::{DECISIONS, OLD_DECISIONS};
 use quorate_assignment::{
-    Activity, Assignment, Catalog, ExportPlan, FileContent, Gradebook, Input, InputRole, LabStep,
-    Lms, Points, PublishedAssignment, Solution, Submission, Table, Task, Variant, VariantPool,
+    Activity, Assignment, Catalog, Decisions, ExportPlan, FileContent, Gradebook, Input, InputRole,
+    LabStep, Lms, Points, PublishedAssignment, Solution, Submission, Table, Task, Variant,
+    VariantPool, Visit,
 };
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
 use quorate_core::Language::English;
@@ -114,10 +116,26 @@ pub(crate) fn text_input(name: &str, text: &str, role: InputRole) -> Input {
     Input::new(name, FileContent::Text(text.into()), role)
 }
 
+/// Grades inputs that have just been written and added.
 pub(crate) fn grade_inputs(published: &PublishedAssignment, inputs: Vec<Input>) -> Gradebook {
+    let mut visit = Visit::default();
+    inputs.iter().for_each(|input| visit.add(input, 0, 0));
     let mut book = Gradebook::new(published, inputs, &CATALOG, English).expect("valid items");
+    book.set_time(&visit, 0);
     while book.step() {}
     book
+}
+
+/// Opens the `saved` decisions and the `old` ones of release 1.10, and stores the result in them.
+pub(crate) fn open_old(book: &mut Gradebook, old: &mut Decisions, saved: &mut Decisions) {
+    let read = |prefix: &str| match prefix {
+        DECISIONS => saved.clone(),
+        OLD_DECISIONS => old.clone(),
+        _ => Decisions::new(),
+    };
+    for (prefix, document) in book.open_stored(read, salt()).writes {
+        *if prefix == DECISIONS { &mut *saved } else { &mut *old } = document;
+    }
 }
 
 pub(crate) fn grade(published: &PublishedAssignment, text: &str) -> Gradebook {
@@ -140,16 +158,22 @@ pub(crate) fn grades(book: &Gradebook) -> Vec<String> {
         None if row.is_excused => "EX".to_owned(),
         None => String::new(),
     }));
-    for (lms, header_rows, last_cells) in [(Lms::Canvas, 2, 1), (Lms::Moodle, 1, 2)] {
+    for (lms, header_rows) in [(Lms::Canvas, 2), (Lms::Moodle, 1)] {
         let plan = overwrite_all(book, lms);
-        let (preview, rows) = (plan.preview(), Table::parse(&plan.to_csv()).rows);
-        let mut decided = grades.iter().filter(|grade| !grade.is_empty());
+        let preview = plan.preview();
+        let decided = grades.iter().filter(|grade| !grade.is_empty());
         if preview.error.is_none() {
             assert_eq!(preview.new + preview.changed + preview.unchanged, decided.clone().count());
         }
-        for row in &rows[header_rows..] {
-            let exported = Points::parse(&row.cells[row.cells.len() - last_cells]);
-            assert!(decided.any(|grade| Points::parse(grade) == exported), "{rows:?}");
+        for file in 0..plan.file_count() {
+            let rows = Table::parse(&plan.file(file)).rows;
+            let column =
+                rows[0].cells.iter().rposition(|title| title != "Feedback").expect("titles");
+            let mut decided = decided.clone();
+            for row in &rows[header_rows..] {
+                let exported = Points::parse(&row.cells[column]);
+                assert!(decided.any(|grade| Points::parse(grade) == exported), "{rows:?}");
+            }
         }
     }
     grades

@@ -5,7 +5,7 @@ use quorate_assignment::{
 };
 
 use super::common::{
-    grade_files, grade_with_scores, grades, new_submission, publish, publish_file, salt,
+    grade_files, grade_with_scores, grades, new_submission, open_old, publish, publish_file, salt,
 };
 use super::review::{link, quiz};
 
@@ -46,8 +46,7 @@ fn upgraded_scores_have_the_points_of_the_day_of_their_upgrade() {
     old.insert("total entry 1".into(), "5".into());
 
     let (mut book, mut saved) = (grade_files(&publish(items), &files), Decisions::new());
-    book.upgrade_decisions(&mut old, &mut saved, salt());
-    book.apply_imported(&mut saved, salt());
+    open_old(&mut book, &mut old, &mut saved);
     assert_eq!(Vec::from_iter(old.keys()), ["total entry 1"], "its file may be added later");
     assert_eq!(grades(&regrade(items, &files, &saved)), ["", "4", "0"]);
     assert_eq!(grades(&regrade(&items.replace("10", "20"), &files, &saved)), ["", "", "0"]);

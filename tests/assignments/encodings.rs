@@ -17,7 +17,7 @@ fn with_names(names: &[&str]) -> Vec<u8> {
 
 fn names(bytes: &[u8]) -> Vec<String> {
     let Ok(Archive::Files(files)) = read_archive(bytes) else { panic!("not an archive") };
-    decode_names(&Vec::from_iter(files.iter().map(|(path, _)| &**path)))
+    decode_names(&Vec::from_iter(files.iter().map(|(path, _)| path.clone())))
 }
 
 #[test]
@@ -71,6 +71,22 @@ fn gbk_name_that_ends_with_the_byte_of_a_backslash_is_read() {
         bytes = replace(bytes, placeholder, name);
     }
     assert_eq!(names(&bytes), ["陈伟.txt", "李娜.txt", "é/a.txt", "王誠.txt", "张敏.txt"]);
+}
+
+#[test]
+fn gbk_name_that_is_also_utf_8_is_read_like_its_neighbors() {
+    let mut bytes = with_names(&["AAAA.txt", "BBBB.txt", "CCCC.txt", "DDDD.txt"]);
+    for (placeholder, name) in [
+        (b"AAAA", b"\xD6\xA3\xCE\xB0"),
+        (b"BBBB", b"\xB3\xC2\xCE\xB0"),
+        (b"CCCC", b"\xC0\xEE\xC4\xC8"),
+        (b"DDDD", b"\xD5\xC5\xC3\xF4"),
+    ] {
+        bytes = replace(bytes, placeholder, name);
+    }
+    assert_eq!(names(&bytes), ["陈伟.txt", "李娜.txt", "张敏.txt", "郑伟.txt"]);
+    // macOS writes UTF-8 without the flag.
+    assert_eq!(names(&replace(with_names(&["AAA.txt"]), b"AAA", "郑".as_bytes())), ["郑.txt"]);
 }
 
 #[test]

@@ -271,11 +271,9 @@ fn manual_scores_survive_export_import_and_resubmission() {
 fn exports_keep_input_columns_and_neutralize_formulas() {
     let published = homework();
     let book = grade(&published, &class_csv(&published).replace("Dee", "=cmd()"));
-    let files = [book.to_csv(CsvFormat::Full), overwrite_all(&book, Lms::Moodle).to_csv()];
+    let files = [book.to_csv(CsvFormat::Full), overwrite_all(&book, Lms::Moodle).file(0)];
     let [full, moodle] = files.map(|text| Table::parse(&text).rows);
-    for (rows, results) in
-        [(&full, "Quorate status,Student ID"), (&moodle, "Student ID,Grade,Feedback")]
-    {
+    for (rows, results) in [(&full, "Quorate status,Student ID"), (&moodle, "Student ID,Grade")] {
         let expected = format!("ID,Full name,ID number,Email address,Online text,{results}");
         assert!(rows[0].cells.join(",").starts_with(&expected), "{:?}", rows[0]);
         assert!(rows.iter().flat_map(|row| &row.cells).all(|cell| !cell.starts_with('=')));
@@ -299,10 +297,15 @@ fn files_are_matched_to_a_canvas_roster() {
     assert!(book.rows().iter().all(|row| row.final_grade().is_none()));
     book.decide(0, Decision::Ruling, "ignore");
     book.decide(2, Decision::Score(4), "0");
-    book.restore(book.other_maximum().expect("5 points in Canvas").choose(Scaling::Keep));
+    book.restore(
+        book.plan_export(Lms::Canvas)
+            .other_maximum()
+            .expect("5 points in Canvas")
+            .choose(Scaling::Keep),
+    );
     while book.step() {}
     assert_eq!(
-        overwrite_all(&book, Lms::Canvas).to_csv(),
+        overwrite_all(&book, Lms::Canvas).file(0),
         "\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Homework (12)\r\n\
          Points Possible,,,,,5\r\n\
          \"King, Ada\",51,1001,ada,A,0\r\n\"Li, Bo\",52,1002,bo,A,9.5\r\n"

@@ -2,14 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::path::PathBuf;
 
 use quorate_tests::repository;
 
 /// Each layer may import only those before it.
 const LAYERS: [&str; 6] = ["model", "store", "read", "grade", "sheet", "upgrade"];
-/// Old comments can be recognized only while a graded row is exported.
-const EXCEPTION: [&str; 2] = ["sheet::feedback", "upgrade::comments"];
-
 /// Returns the modules that each one imports, as in `model::row`.
 fn imports() -> BTreeMap<String, BTreeSet<String>> {
     let mut imports = BTreeMap::new();
@@ -41,7 +39,7 @@ fn layer_imports_only_those_before_it() {
         LAYERS.iter().position(|it| module.split("::").next() == Some(it)).expect(module)
     };
     for (module, imported) in imports() {
-        for other in imported.iter().filter(|other| [&module, other] != EXCEPTION) {
+        for other in &imported {
             assert!(layer(other) <= layer(&module), "{module} imports {other}");
         }
     }
@@ -59,4 +57,16 @@ fn files_have_no_import_cycle() {
         remaining.remove(&leaf);
     }
     assert_eq!(Vec::from_iter(remaining.keys()), [""; 0]);
+}
+
+#[test]
+fn upgrade_imports_no_module_that_imports_it() {
+    let source = repository().join("crates/teaching/assignment/src");
+    let read = |path: PathBuf| fs::read_to_string(source.join(path)).expect("a source file");
+    assert!(!read("submission.rs".into()).contains("upgrade::"));
+    for file in fs::read_dir(source.join("upgrade")).expect("the folder") {
+        let path = file.expect("a file").path();
+        let text = read(path.clone());
+        assert!(!text.contains("crate::backup") && !text.contains("crate::owners"), "{path:?}");
+    }
 }

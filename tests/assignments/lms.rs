@@ -1,11 +1,13 @@
 //! Tests that an export changes only what the gradebook has decided, and reports each change.
 
 use quorate_assignment::{
-    CsvFormat, Decision, FileContent, Gradebook, HoldReason, LinkReport, Lms, Table,
+    CsvFormat, Decision, FileContent, Gradebook, HoldReason, LinkReport, Lms, Visit,
 };
 use quorate_core::Language::English;
 
-use super::common::{CATALOG, grade_files, grade_with_scores, grades, overwrite_all, publish};
+use super::common::{
+    CATALOG, grade_files, grade_with_scores, grades, overwrite_all, publish, publish_file,
+};
 use super::review::{link, quiz};
 
 const CANVAS: &str = "Student,ID,SIS User ID,Homework (12)\nPoints Possible,,,3.00";
@@ -55,7 +57,7 @@ fn existing_grades_are_protected_in_every_kind_of_roster() {
     ] {
         for book in grade_twice(&format!("{header}\n{rows}")) {
             assert_eq!(grades(&book).join(","), expected, "{rows}");
-            let preview = book.plan_export(Lms::Moodle).preview();
+            let preview = book.plan_export(book.likely_lms()).preview();
             let messages = format!("{:?} {preview:?}", book.export_warnings());
             assert!(messages.contains(warning), "{rows}: {messages}");
         }
@@ -63,35 +65,22 @@ fn existing_grades_are_protected_in_every_kind_of_roster() {
 }
 
 #[test]
-fn preview_lists_replaced_grades_and_comments() {
+fn preview_lists_replaced_grades_and_names_the_comments_that_stay() {
     let roster = format!(
         "{WORKSHEET}\nParticipant 1,Ada,s1,Submitted,2.00,3.00,\"- Appeal\nupheld\"\n\
          Participant 2,Bo,s2,No submission,0.00,3.00,\nParticipant 3,Cy,s3,No submission,,3.00,\n\
          Participant 4,Di,s4,No submission,1.00,3.00,On paper"
     );
-    let changes = |book: &Gradebook, format| {
-        let changes = overwrite_all(book, format).preview().changes;
-        Vec::from_iter(changes.iter().map(|it| format!("{} > {}", it.old, it.new)))
-    };
-    let comments = |book: &Gradebook| {
-        let cells =
-            Table::parse(&overwrite_all(book, Lms::Moodle).to_csv()).rows.swap_remove(1).cells;
-        [6, 9].map(|column| cells[column].replace(['\u{2061}', '\u{2062}'], ""))
-    };
-    for mut book in grade_twice(&roster) {
-        let preview = overwrite_all(&book, Lms::Moodle).preview();
+    let notes = ["Quorate's current feedback", "The feedback for 1 student is left out"];
+    for (mut book, note) in grade_twice(&roster).into_iter().zip(notes) {
+        book.decide(0, Decision::Comment, "See me");
+        let plan = overwrite_all(&book, Lms::Moodle);
+        let preview = plan.preview();
         assert_eq!([preview.new, preview.unchanged, preview.changed, preview.withheld], [1; 4]);
-        assert_eq!(changes(&book, Lms::Moodle), ["2.00 > 3"]);
-        assert_eq!(comments(&book), ["\u{2060}- Appeal<br>\nupheld", "\u{2060}- Appeal\nupheld"]);
-
-        book.decide(0, Decision::Comment, "See me; +1\n=2");
-        assert_eq!(
-            changes(&book, Lms::Moodle)[1],
-            "- Appeal upheld > - Appeal upheld See me; +1 =2"
-        );
-        assert_eq!(changes(&book, Lms::Canvas).len(), 1);
-        let expected = "\u{2060}- Appeal\nupheld\n\u{2063}See me;\u{2060} +1\n\u{2060}=2\u{2064}";
-        assert_eq!(comments(&book), [&expected.replace('\n', "<br>\n"), expected]);
+        let changes = preview.changes.iter().map(|change| change.describe(English));
+        assert_eq!(Vec::from_iter(changes), ["The grade changes from 2.00 to 3."]);
+        assert!(preview.notes.concat().contains(note), "{:?}", preview.notes);
+        assert!(plan.file_count() == 1 && !plan.file(0).contains("Feedback"));
     }
 }
 
@@ -192,4 +181,72 @@ fn ids_are_exported_without_thousands_separators() {
     let files = [("r.csv", roster), ("a.txt", &link("2027001", "Ada", 1))];
     let export = grade_files(&publish(&quiz()), &files).to_csv(CsvFormat::Canvas);
     assert!(export.contains("Ada,,2027001,,,3"), "{export}");
+}
+
+#[test]
+fn running_extension_withholds_only_that_students_zero() {
+    /// Noon UTC on 29 March 2027, and a day, in milliseconds.
+    const NOON: u64 = 1_806_321_600_000;
+    const DAY: u64 = 86_400_000;
+    for status in [
+        "No submission - Extension granted until: Monday, 29 March 2027, 9:00 AM",
+        "No submission - Extension granted until: Monday, March 29, 2027, 9:00 AM -  - ",
+        "Keine Abgabe - Erweiterung der Abgabe möglich bis: Montag, 29. März 2027, 09:00",
+        "没有作业 - 延期至：2027年03月29日 星期一 09:00",
+    ] {
+        let roster = format!(
+            "{WORKSHEET}\nParticipant 1,Ada,s1,Submitted,,3,\n\
+             Participant 2,Bo,s2,\"{status}\",,3,\n\
+             Participant 3,Cy,s3,No submission - Assignment is overdue by: 3 days 2 hours,,3,"
+        );
+        for mut book in grade_twice(&roster) {
+            // At noon in UTC, it is still night in the westernmost time zones.
+            for (now, expected) in [(NOON - DAY, ""), (NOON, ""), (NOON + DAY, "0")] {
+                book.set_time(&Visit::default(), now);
+                book.restore(Default::default());
+                while book.step() {}
+                assert_eq!(grades(&book), ["3", expected, "0"], "{status}");
+            }
+        }
+    }
+}
+
+#[test]
+fn anonymous_worksheet_hides_what_the_students_typed() {
+    let worksheet = format!(
+        "Identifier,Status,Grade,Maximum grade,Online text\nParticipant 1,Submitted,,3,{}\n\
+         Participant 2,No submission,,3,",
+        link("s1", "Ada", 1)
+    );
+    let published = publish(&quiz());
+    let shown = |book: &Gradebook| {
+        Vec::from_iter(book.rows().iter().map(|row| format!("{}/{}", row.name, row.student_id)))
+    };
+    let book = grade_files(&published, &[("w.csv", &worksheet)]);
+    let sheet = book.to_csv(CsvFormat::Full);
+    for book in [book, grade_with_scores(&published, &[], Some(&sheet))] {
+        assert_eq!(shown(&book), ["Participant 1/", "Participant 2/"]);
+        assert_eq!(grades(&book), ["3", "0"]);
+    }
+    let revealed = format!("{WORKSHEET}\nParticipant 1,Ada,s1,Submitted,,3,");
+    let book = grade_files(&published, &[("w.csv", &worksheet), ("named.csv", &revealed)]);
+    assert_eq!(shown(&book)[0], "Ada/s1");
+}
+
+#[test]
+fn canvas_export_is_refused_if_canvas_would_not_store_it() {
+    for (title, column, grade, expected) in [
+        ("Homework", "Homework (12)", "N/A", "Post the grades first"),
+        ("Final Grade Quiz", "Final Grade Quiz (12)", "", "title contains “Final Grade”"),
+        ("Homework", "HW (12)", "", "would create a new assignment"),
+    ] {
+        let published =
+            publish_file(&format!("version = 1\nid = 'Homework'\ntitle = '{title}'\n{}", quiz()));
+        let roster =
+            format!("Student,ID,SIS User ID,{column}\nPoints Possible,,,3\nAda,1,s1,{grade}");
+        let book = grade_files(&published, &[("r.csv", &roster), ("a.txt", &link("s1", "Ada", 1))]);
+        let preview = book.plan_export(Lms::Canvas).preview();
+        assert!(preview.error.is_some_and(|error| error.contains(expected)), "{column}");
+        assert_eq!((preview.rows, grades(&book)), (0, vec!["3".to_owned()]));
+    }
 }

@@ -4,7 +4,8 @@
 //! ones followed an upload from release 1.9, which also made the other CSV files.
 
 use quorate_assignment::{
-    Assignment, CsvFormat, Decision, Gradebook, InputRole, Lms, Response, Spreadsheet, Table,
+    Assignment, CsvFormat, Decision, Decisions, Gradebook, InputRole, Lms, Response, Spreadsheet,
+    Table, Visit,
 };
 use quorate_core::Language::{self, English};
 use quorate_scenario::decode;
@@ -43,180 +44,167 @@ fn regrade(worksheets: &[&str]) -> Gradebook {
     grade_with_scores(&publish_file(HOMEWORK), &files, Some(SCORES))
 }
 
-fn export(book: &Gradebook) -> String {
-    overwrite_all(book, Lms::Moodle).to_csv()
-}
-
-/// Returns the exported comments as the students read them.
-fn read_comments(book: &Gradebook, title: &str) -> Vec<String> {
-    let html = column(&export(book), title);
-    html.iter().map(|html| text_of(&html.replace("<br>\n", "\n")).replace(INVISIBLE, "")).collect()
-}
-
 pub(super) const INVISIBLE: [char; 5] =
     ['\u{2060}', '\u{2061}', '\u{2062}', '\u{2063}', '\u{2064}'];
-
-/// Removes the tags and decodes the entities. The CSV reader has decoded `&amp;`.
-fn text_of(html: &str) -> String {
-    let mut pieces = html.split('<');
-    let start = pieces.next().unwrap_or_default();
-    let rest = pieces.map(|piece| piece.split_once('>').map_or("", |(_, text)| text));
-    [start].into_iter().chain(rest).collect::<String>().replace("&lt;", "<").replace("&gt;", ">")
-}
 
 #[test]
 fn export_has_the_dates_of_the_newest_worksheet() {
     let unlocked = REGRADED.replace(",No,", ",Yes,");
-    for (worksheets, newest, title) in [
-        (&[GRADED][..], GRADED, DATE),
-        (&[UNGRADED, GRADED], GRADED, DATE),
-        (&[UNGRADED, GRADED, &unlocked], &unlocked, DATE),
-        (&[&unlocked, GRADED, UNGRADED], &unlocked, DATE),
-        (&[GERMAN], GERMAN, "Zuletzt geändert (Bewertung)"),
-        (&[CHINESE], CHINESE, "上次修改（评分）"),
+    for (worksheets, newest, title, needs_option) in [
+        (&[GRADED][..], GRADED, DATE, false),
+        (&[UNGRADED, GRADED], GRADED, DATE, false),
+        (&[UNGRADED, GRADED, &unlocked], &unlocked, DATE, false),
+        (&[&unlocked, GRADED, UNGRADED], &unlocked, DATE, false),
+        (&[GERMAN], GERMAN, "Zuletzt geändert (Bewertung)", true),
+        (&[CHINESE], CHINESE, "上次修改（评分）", true),
     ] {
         let book = regrade(worksheets);
         let sheet = book.to_csv(CsvFormat::Full);
         let imported = grade_with_scores(&publish_file(HOMEWORK), &[], Some(&sheet));
         assert_eq!(imported.unused_edits(), [""; 0]);
-        for mut book in [book, imported] {
+        for (mut book, is_fresh) in [(book, true), (imported, false)] {
             // Only a row that changes is exported.
             for row in 0..book.rows().len() {
-                book.decide(row, Decision::Comment, "New");
+                if book.rows()[row].counts_toward_grade() {
+                    book.decide(row, Decision::Total, "1");
+                }
             }
-            let export = export(&book);
-            assert_eq!(column(&export, title), column(newest, title), "{}", worksheets.len());
-            let expected = ["9.5", "6", "10", "7", "1e-9", "1e-9", "5.25"];
-            assert_eq!(column(&export, "Grade"), expected);
+            let plan = overwrite_all(&book, Lms::Moodle);
+            let export = plan.file(0) + plan.file(1).as_str();
+            assert_eq!(plan.preview().rows, 7);
+            for date in column(newest, title) {
+                assert!(export.contains(&date), "{date}, {} worksheets", worksheets.len());
+            }
+            let is_advised = plan.preview().notes.concat().contains("Allow updating");
+            assert_eq!(is_advised, needs_option, "{title}, fresh: {is_fresh}");
         }
     }
-    let export = export(&regrade(&[CHINESE]));
+    let export = overwrite_all(&regrade(&[CHINESE]), Lms::Moodle).file(0);
     assert_eq!(column(&export, "成绩"), column(&export, "Grade"));
 }
 
-#[test]
-fn feedback_of_release_1_9_neither_stays_nor_doubles() {
-    let unlocked = REGRADED.replace(",No,", ",Yes,");
-    let expected = read_comments(&regrade(&[]), COMMENTS);
-    assert_eq!(expected[2], "");
-    assert!(expected[3].starts_with("Close. The rule applies when term<currentTerm, so it is"));
-    for (worksheet, title) in [(GRADED, COMMENTS), (&unlocked, COMMENTS), (CHINESE, "反馈意见")]
-    {
-        let book = regrade(&[worksheet]);
-        // The other rows already have this feedback.
-        let changes = overwrite_all(&book, Lms::Moodle).preview().changes;
-        assert!(read_comments(&book, title).iter().all(|comment| expected.contains(comment)));
-        let removal = "The comment “Item 2: 0/2 (Incorrect).” is removed.";
-        assert!(changes.iter().any(|change| change.describe(English) == removal));
-    }
-}
-
 /// Ada's row in a Moodle assignment. She has 1 of 3 points, unless the answer key is corrected.
+#[derive(Default)]
 struct Moodle {
+    grade: String,
     html: String,
+    /// What the gradebook has recorded about its exports.
+    saved: Decisions,
+    downloads: usize,
 }
 
 impl Moodle {
-    /// Downloads the worksheet, like `format_text` in Moodle's `lib/tablelib.php`.
+    /// The comment as Ada reads it, or as Moodle 5.1 downloads it: it decodes the entities, and
+    /// then removes whatever resembles a tag.
+    fn text(&self) -> String {
+        let html = self.html.replace("&lt;", "<").replace("&gt;", ">");
+        let mut pieces = html.split('<');
+        let start = pieces.next().unwrap_or_default().to_owned();
+        pieces.fold(start, |text, piece| match piece.split_once('>') {
+            Some((tag, rest)) if tag.starts_with(|first: char| first.is_ascii()) => text + rest,
+            _ => text + "<" + piece,
+        })
+    }
+
     fn worksheet(&self) -> String {
-        let text = text_of(&self.html.replace("</p>", "   ").replace('\n', "   "));
-        let apostrophe = if text.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
         format!(
             "Identifier,Full name,Grade,Maximum grade,Online text,{DATE},{COMMENTS}\n\
-             Participant 1,Ada,,3.00,{},-,\"{apostrophe}{text}\"",
-            link("s1", "Ada", 0)
+             Participant 1,Ada,{},3.00,{},-,\"{}\"",
+            self.grade,
+            link("s1", "Ada", 0),
+            self.text()
         )
     }
 
-    /// Grades a fresh worksheet and uploads the export. Returns the comment that Ada reads, and
-    /// whether the preview listed it.
-    fn upload(&mut self, items: &str, comment: &str, language: Language) -> (String, bool) {
-        let inputs = vec![text_input("w.csv", &self.worksheet(), InputRole::Selected)];
-        let mut book = Gradebook::new(&publish(items), inputs, &CATALOG, language).expect("items");
+    fn open(&mut self, items: &str, language: Language) -> Gradebook {
+        self.downloads += 1;
+        let name = format!("{}.csv", self.downloads);
+        let input = text_input(&name, &self.worksheet(), InputRole::Selected);
+        let mut visit = Visit::default();
+        visit.add(&input, 0, 0);
+        let mut book =
+            Gradebook::new(&publish(items), vec![input], &CATALOG, language).expect("items");
+        book.set_time(&visit, 0);
+        book.restore(self.saved.clone());
         while book.step() {}
+        book
+    }
+
+    /// Grades a fresh worksheet and uploads the export. Returns the comment that Ada reads.
+    fn upload(&mut self, items: &str, comment: &str, language: Language) -> String {
+        let mut book = self.open(items, language);
         book.decide(0, Decision::Comment, comment);
-        self.html = column(&book.to_csv(CsvFormat::Moodle), COMMENTS).remove(0);
-        let is_listed = !book.plan_export(Lms::Moodle).preview().changes.is_empty();
-        (read_comments(&book, COMMENTS).remove(0), is_listed)
-    }
-}
-
-#[test]
-fn feedback_is_replaced_and_what_a_teacher_typed_in_moodle_stays() {
-    let corrected = quiz().replace("[2]", "[1]");
-    let comment = "If a<b && b>c:\n- use <T>";
-    for language in Language::ALL {
-        let mut moodle = Moodle { html: "<p>- Late</p><p>by 2 days</p>".into() };
-        let (first, is_listed) = moodle.upload(&quiz(), comment, language);
-        assert!(first.starts_with(&format!("- Late\nby 2 days\n{comment} / ")) && is_listed);
-        assert_eq!(moodle.upload(&quiz(), comment, language), (first, false));
-
-        moodle.html += " See me: x &lt; y.";
-        assert_eq!(
-            moodle.upload(&quiz(), "Better", English),
-            ("- Late\nby 2 days\nBetter / Item 2: 0/2 (Incorrect).\nSee me: x < y.".into(), true)
-        );
-        assert_eq!(
-            moodle.upload(&corrected, "", language),
-            ("- Late\nby 2 days\nSee me: x < y.".into(), true)
-        );
-    }
-}
-
-#[test]
-fn text_typed_between_the_marks_stays() {
-    let corrected = quiz().replace("[2]", "[1]");
-    for (old, typed, expected) in [
-        ("Read", "Ada: Read", "Ada:\nRead it again."),
-        ("again.\u{2064}", "again. Soon.", "Read it again.\nSoon."),
-        ("it", "the paper", "Read it again.\nRead the paper again."),
-    ] {
-        let mut moodle = Moodle { html: String::new() };
-        moodle.upload(&corrected, "Read it again.", English);
-        moodle.html = moodle.html.replace(old, typed);
-        for _ in 0..2 {
-            assert_eq!(moodle.upload(&corrected, "Read it again.", English).0, expected);
+        let plan = overwrite_all(&book, Lms::Moodle);
+        self.saved.extend(plan.record());
+        if let [titles, row] = &Table::parse(&plan.file(0)).rows[..] {
+            self.grade.clone_from(&row.cells[2]);
+            if let Some(column) = titles.cells.iter().position(|title| title == COMMENTS) {
+                self.html.clone_from(&row.cells[column]);
+            }
         }
+        self.text().replace(INVISIBLE, "")
     }
-
-    // A comment that was shortened in Quorate is no such case.
-    let mut moodle = Moodle { html: String::new() };
-    moodle.upload(&corrected, "Good. See me.", English);
-    assert_eq!(moodle.upload(&corrected, "Good.", English).0, "Good.");
 }
 
 #[test]
-fn unmarked_text_is_removed_only_where_quorate_wrote_it() {
-    let items =
-        quiz().replace("[2]", "[1]") + "[[item]]\nexercise = 'exercise/two-leaders'\npoints = 0";
-    for (html, comment, expected) in [
-        ("Old comment / Item 2: 0/2 (Incorrect).", "New", "New"),
-        ("<p>Mine</p>Old / 第 1 题：0/1（未作答）。 / 第 2 题：0.5/2（已批改）。", "", "Mine"),
-        ("Item 2: 0/2 (Incorrect). Ask me why.", "", "Ask me why."),
-        ("<p>Item 3: 0/3 (Incorrect). No leader.</p><p>Mine</p>", "", "Mine"),
-        ("Item 3: 0/3 (Partly correct). 1 / 2 leaders. / Item 4: 0/1 (No answer).", "", ""),
-        ("Item 2: 1/2 (see my email).", "", "Item 2: 1/2 (see my email)."),
-        ("Good work", "Good", "Good work\nGood"),
-        ("Good\nwork", "Good\nwork", "Good\nwork"),
+fn exported_feedback_is_replaced_until_a_teacher_edits_it() {
+    let corrected = quiz().replace("[2]", "[1]");
+    let comment = "If a<b && b>c:\n- use <T>;=O(n)";
+    for language in Language::ALL {
+        let mut moodle = Moodle::default();
+        assert!(moodle.upload(&quiz(), comment, language).starts_with(&format!("{comment} / ")));
+        assert_eq!(moodle.upload(&quiz(), "Better", English), "Better / Item 2: 0/2 (Incorrect).");
+        assert_eq!(moodle.upload(&corrected, "", language), "");
+        assert_eq!(moodle.upload(&corrected, "Good", language), "Good");
+
+        moodle.html += " Read <a href='paper'>this</a>.";
+        let typed = moodle.html.clone();
+        moodle.upload(&quiz(), "Worse", language);
+        assert_eq!((&*moodle.grade, &moodle.html), ("1", &typed));
+    }
+}
+
+#[test]
+fn feedback_that_another_gradebook_exported_or_a_teacher_deleted_stays_so() {
+    let mut moodle = Moodle::default();
+    let first = moodle.upload(&quiz(), "Good start", English);
+    let saved = std::mem::take(&mut moodle.saved);
+    assert_eq!(moodle.upload(&quiz(), "", English), first);
+
+    moodle.saved = saved;
+    moodle.html.clear();
+    assert_eq!(moodle.upload(&quiz(), "Good start", English), "");
+}
+
+#[test]
+fn comments_in_the_exports_of_1_11_are_replaced_unless_they_repeat_typed_text() {
+    let own = "\u{2063}\u{2061}\u{2062}Good.\u{2064} / Item 2: 0/2 (Incorrect).";
+    for (comment, is_replaced) in [
+        (own.to_owned(), true),
+        ("第 2 题：0/2（错误）。".to_owned(), true),
+        (format!("{own}\nSee me."), false),
+        ("See me.".to_owned(), false),
     ] {
-        let mut moodle = Moodle { html: html.into() };
-        let worksheet = moodle.worksheet();
-        let mut book = grade_files(&publish(&items), &[("w.csv", &worksheet)]);
-        book.decide(0, Decision::Total, "3");
-        book.decide(0, Decision::Comment, comment);
-        assert_eq!(read_comments(&book, COMMENTS), [expected], "{html}");
-        moodle.html = column(&book.to_csv(CsvFormat::Moodle), COMMENTS).remove(0);
-        let mut again = grade_files(&publish(&items), &[("w.csv", &moodle.worksheet())]);
-        again.decide(0, Decision::Total, "3");
-        again.decide(0, Decision::Comment, comment);
-        assert_eq!(read_comments(&again, COMMENTS), [expected], "{html}");
+        let export = format!(
+            "Identifier,Full name,Grade (input),Maximum grade,Student ID,Grade,Feedback\n\
+             Participant 1,Ada,1,3.00,s1,1,\"{comment}\""
+        );
+        let mut moodle = Moodle { grade: "1".into(), html: comment.clone(), ..Moodle::default() };
+        let mut book = moodle.open(&quiz().replace("[2]", "[1]"), English);
+        let file = text_input("first.csv", &export, InputRole::Selected);
+        book.add_export(&file, Lms::Moodle, |_| false).expect("an export");
+        let plan = book.plan_export(Lms::Moodle);
+        assert_eq!(
+            (plan.preview().rows, plan.file(0).contains(COMMENTS)),
+            (1, is_replaced),
+            "{comment}"
+        );
     }
 }
 
 #[test]
 fn only_the_moodle_export_is_escaped() {
-    let worksheet = Moodle { html: String::new() }.worksheet();
-    let mut book = grade_files(&publish(&quiz()), &[("w.csv", &worksheet)]);
+    let mut book = Moodle::default().open(&quiz(), English);
     book.decide(0, Decision::Comment, "O(n) if a<b &amp; c");
     let moodle = book.to_csv(CsvFormat::Moodle);
     assert!(moodle.replace(INVISIBLE, "").contains("O(n) if a&lt;b &amp;amp; c"), "{moodle}");
@@ -229,11 +217,21 @@ fn only_the_moodle_export_is_escaped() {
 }
 
 #[test]
-fn comment_in_a_gradebook_is_not_escaped_twice() {
-    let roster = "ID number,Assignment: Homework (Real),Assignment: Homework (Feedback)\n\
-                  s1,-,a &lt; b";
-    let book = grade_files(&publish(&quiz()), &[("r.csv", roster), ("a.txt", &link("s1", "A", 1))]);
-    assert_eq!(read_comments(&book, "Feedback"), ["a < b"]);
+fn feedback_for_grade_import_needs_a_gradebook_that_shows_no_comment() {
+    let header = "ID number,Assignment: Homework (Real),Assignment: Homework (Feedback)";
+    for (roster, has_feedback) in [
+        (format!("{header}\ns1,-,"), true),
+        (format!("{header}\ns1,-,a &lt; b"), false),
+        ("ID number,Assignment: Homework (Real)\ns1,-".to_owned(), false),
+    ] {
+        let files = [("r.csv", &*roster), ("a.txt", &link("s1", "A", 0))];
+        let export = grade_files(&publish(&quiz()), &files).to_csv(CsvFormat::Moodle);
+        assert_eq!(
+            (export.lines().count(), export.contains("Feedback")),
+            (2, has_feedback),
+            "{roster}"
+        );
+    }
 }
 
 #[test]
@@ -327,10 +325,11 @@ fn links_contain_no_emoticon() {
 }
 
 #[test]
-fn released_comment_in_moodle_is_replaced() {
-    let mut moodle = Moodle { html: include_str!("../released/comment-1.10.0.html").into() };
-    let corrected = quiz().replace("[2]", "[1]");
-    assert_eq!(moodle.upload(&corrected, "Well done", English).0, "Late\nWell done");
+fn released_comment_in_moodle_stays_because_nothing_recorded_it() {
+    let html = include_str!("../released/comment-1.10.0.html");
+    let mut moodle = Moodle { html: html.into(), ..Moodle::default() };
+    moodle.upload(&quiz().replace("[2]", "[1]"), "Well done", English);
+    assert_eq!((&*moodle.grade, &*moodle.html), ("3", html));
 }
 
 #[test]

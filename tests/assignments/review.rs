@@ -12,6 +12,9 @@ use super::common::{
 };
 use super::xlsx::archive;
 
+/// The exported comment for a wrong answer to [`quiz`].
+const FEEDBACK: &str = "\u{2063}Item 2: 0/2 (Incorrect).\u{2064}";
+
 const NUMBER: &str = "[[item]]\nquestion = 'Majority of 7?'\ntype = 'number'\nanswer = 4\n";
 const CHOICE: &str = "[[item]]\nquestion = 'Who writes?'\ntype = 'single'\npoints = 2\n\
                       choices = ['Folower', 'Leader']\ncorrect = [2]\n";
@@ -215,7 +218,7 @@ fn exports_keep_excuses_and_fill_the_worksheet() {
         &[("w.csv", worksheet), ("Ada_7_assignsubmission_file_a.txt", &ada)],
     );
     let rows = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows;
-    assert_eq!(rows[1].cells[3..8], ["1", "3.00", "Item 2: 0/2 (Incorrect).", "1001", "1"]);
+    assert_eq!(rows[1].cells[3..8], ["1", "3.00", FEEDBACK, "1001", "1"]);
     assert_eq!(rows.len(), 2, "Bo's file is missing");
 }
 
@@ -374,7 +377,7 @@ fn chinese_worksheet_is_recognized() {
     let book = grade_files(&publish(&quiz()), &files);
     assert_eq!(grades(&book), ["1", "", "0"]);
     let rows = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows;
-    assert_eq!(rows[1].cells[3..6], ["1", "3.00", "Item 2: 0/2 (Incorrect)."]);
+    assert_eq!(rows[1].cells[3..6], ["1", "3.00", FEEDBACK]);
 }
 
 #[test]

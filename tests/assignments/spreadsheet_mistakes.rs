@@ -13,7 +13,9 @@ use quorate_scenario::deflate::{Framing, pack, unpack};
 use quorate_test_tiers::seeds;
 
 use super::classes::Dice;
-use super::common::{CATALOG, grade_inputs, grades, new_submission, publish, salt, text_input};
+use super::common::{
+    CATALOG, grade_inputs, grades, new_submission, open_old, publish, salt, text_input,
+};
 use super::moodle::INVISIBLE;
 
 const ESSAY: &str = "1. Question [1]";
@@ -144,8 +146,10 @@ impl Browser {
 
     fn upgrade(&mut self, mut old: Decisions) {
         let inputs = self.sheets.iter().map(Sheet::input).chain(self.class.clone());
-        let book = grade_inputs(&self.published, inputs.collect());
-        book.upgrade_decisions(&mut old, &mut self.saved, salt());
+        let mut book = grade_inputs(&self.published, inputs.collect());
+        open_old(&mut book, &mut old, &mut self.saved);
+        // These tests follow the decisions into a first export, without its question.
+        self.saved.remove("lms exports");
     }
 
     fn grades(&mut self) -> String {
@@ -633,8 +637,9 @@ fn check_moodle_export(book: &Gradebook, meant: &[Intention], reported: &str, co
         // A worksheet spells 0 so that newer Moodle does not skip it.
         let grade = row.cells[2].replace("1e-9", "0");
         assert_eq!(grade, meant.grade().to_string(), "{context}: {name}");
-        let comment = row.cells[5].split(['\u{2063}', '\u{2064}']).nth(1).unwrap_or_default();
-        assert_eq!(comment.replace(INVISIBLE, ""), meant.comment, "{context}: {name}");
+        let feedback = row.cells[5].replace(INVISIBLE, "");
+        let comment = feedback.split(" / ").next().filter(|part| !part.starts_with("Item "));
+        assert_eq!(comment.unwrap_or_default(), meant.comment, "{context}: {name}");
     }
 }
 

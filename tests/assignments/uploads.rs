@@ -1,16 +1,22 @@
 //! Follows a class through several exports, with edits in the LMS between them.
 
+use quorate_assignment::backup::{Choices, Documents, keys, merge};
 use quorate_assignment::{
     CsvFormat, Decision, Decisions, ExportPlan, Gradebook, HoldReason, InputRole, Lms, Scaling,
-    Table, merge_backup, record_decisions, start_export_log,
+    Spreadsheet, Table, Visit, change_spreadsheets, merge_backup, record_decisions,
+    start_export_log,
 };
 
+use quorate_core::Language::English;
+
 use super::common::{
-    grade_files, grade_inputs, grade_with_scores, grades, overwrite_all, publish, salt, text_input,
+    grade_files, grade_inputs, grade_with_scores, grades, open_old, overwrite_all, publish, salt,
+    text_input,
 };
 use super::review::{link, quiz};
 
 const NAMES: [&str; 3] = ["Ada", "Bo", "Cy"];
+const HOUR: u64 = 3_600_000;
 const SYSTEMS: [Lms; 2] = [Lms::Moodle, Lms::Canvas];
 
 /// A download with each student's grade, which may be followed by a comma and a comment.
@@ -36,6 +42,8 @@ struct Course {
     items: String,
     files: Vec<(String, String)>,
     saved: Decisions,
+    visit: Visit,
+    now: u64,
 }
 
 impl Course {
@@ -43,7 +51,14 @@ impl Course {
         let links = [link("s1", "Ada", 1), link("s2", "Bo", 0)].join("\n");
         let mut saved = Decisions::new();
         start_export_log(&mut saved);
-        Self { lms, items: quiz(), files: vec![("links.txt".into(), links)], saved }
+        Self {
+            lms,
+            items: quiz(),
+            files: vec![("links.txt".into(), links)],
+            saved,
+            visit: Visit::default(),
+            now: 0,
+        }
     }
 
     fn download(&mut self, grades: [&str; 3]) -> &mut Self {
@@ -52,6 +67,24 @@ impl Course {
 
     fn add(&mut self, text: String) -> &mut Self {
         self.files.push((format!("{}.csv", self.files.len()), text));
+        self.select_last_file(self.now)
+    }
+
+    fn select_last_file(&mut self, modified: u64) -> &mut Self {
+        let (name, text) = self.files.last().expect("a file");
+        self.visit.add(&text_input(name, text, InputRole::Selected), modified, self.now);
+        self
+    }
+
+    /// Moves to another computer with a backup.
+    fn restore(&mut self) -> &mut Self {
+        let key = format!("{}a", keys::DECISIONS);
+        let text = serde_json::to_string(&Vec::from_iter(&self.saved)).expect("JSON");
+        let merged = merge(&Documents::new(), &[(key, text)].into(), &Choices::new(), salt());
+        let text = merged.changes[0].1.as_ref().expect("the decisions");
+        let pairs: Vec<(String, String)> = serde_json::from_str(text).expect("JSON");
+        self.saved = pairs.into_iter().collect();
+        self.visit = Visit::default();
         self
     }
 
@@ -63,8 +96,8 @@ impl Course {
     fn open(&mut self) -> Gradebook {
         let files = Vec::from_iter(self.files.iter().map(|(name, text)| (&**name, &**text)));
         let mut book = grade_files(&publish(&self.items), &files);
-        book.upgrade_exports(&mut self.saved);
-        book.apply_imported(&mut self.saved, salt());
+        book.set_time(&self.visit, self.now);
+        open_old(&mut book, &mut Decisions::new(), &mut self.saved);
         while book.step() {}
         book
     }
@@ -73,21 +106,24 @@ impl Course {
         let book = self.open();
         let plan = book.plan_export(self.lms);
         self.saved.extend(plan.record());
-        outcome(&plan, self.lms)
+        outcome(&plan)
     }
 }
 
 /// Lists the rows in the file, and then the held students.
-fn outcome(plan: &ExportPlan<'_>, lms: Lms) -> String {
-    let rows = Table::parse(&plan.to_csv()).rows.into_iter().map(|row| row.cells);
-    let written = rows.filter_map(|cells| {
-        let name = NAMES.iter().find(|name| cells.iter().any(|cell| cell == *name))?;
-        let grade = &cells[cells.len() - if lms == Lms::Moodle { 2 } else { 1 }];
-        Some(format!("{name} {}", grade.replace("1e-9", "0")))
-    });
+fn outcome(plan: &ExportPlan<'_>) -> String {
+    let mut written = Vec::new();
+    for file in 0..plan.file_count() {
+        let rows = Table::parse(&plan.file(file)).rows;
+        let column = rows[0].cells.iter().rposition(|title| title != "Feedback").expect("titles");
+        written.extend(rows.iter().filter_map(|row| {
+            let name = NAMES.iter().find(|name| row.cells.iter().any(|cell| cell == *name))?;
+            Some(format!("{name} {}", row.cells[column].replace("1e-9", "0")))
+        }));
+    }
     let held = plan.preview().held.into_iter().filter(|held| !held.is_overwritten);
     let held = held.map(|held| format!("{} {:?}", held.name, held.reason));
-    Vec::from_iter(written.chain(held)).join(", ")
+    Vec::from_iter(written.into_iter().chain(held)).join(", ")
 }
 
 fn uploaded(lms: Lms) -> Course {
@@ -108,7 +144,7 @@ fn regrade_needs_a_fresh_download_and_replaces_only_what_was_exported() {
 
         let book = course.open();
         let plan = overwrite_all(&book, lms);
-        assert_eq!(outcome(&plan, lms), "Bo 3, Cy 0");
+        assert_eq!(outcome(&plan), "Bo 3, Cy 0");
         course.saved.extend(plan.record());
         assert_eq!(
             course.download(["1", "2", "0"]).export().split(", ").last(),
@@ -124,7 +160,7 @@ fn decision_lapses_when_the_lms_has_yet_another_grade() {
     course.files.pop();
     let book = course.download(["3", "2.5", "0"]).open();
     let plan = book.plan_export(Lms::Canvas).overwriting(&[held[0].key.clone()].into());
-    assert_eq!(outcome(&plan, Lms::Canvas), "Bo Differs");
+    assert_eq!(outcome(&plan), "Bo Differs");
 }
 
 #[test]
@@ -152,18 +188,24 @@ fn zero_for_missing_work_needs_a_download_or_a_decision() {
 
     let sheet = Course::new(Lms::Canvas).download(["", "", ""]).open().to_csv(CsvFormat::Full);
     let book = grade_with_scores(&publish(&quiz()), &[], Some(&sheet));
-    assert_eq!(outcome(&book.plan_export(Lms::Canvas), Lms::Canvas), "Ada 3, Bo 1, Cy Unseen");
+    assert_eq!(outcome(&book.plan_export(Lms::Canvas)), "Ada 3, Bo 1, Cy Unseen");
 }
 
 #[test]
 fn last_export_can_be_repeated_until_a_download_shows_its_fate() {
     for lms in SYSTEMS {
         let mut course = Course::new(lms);
-        let first = course.download(["", "", ""]).open().plan_export(lms).to_csv();
-        course.export();
-        assert_eq!(course.open().plan_export(lms).repeating().map(|it| it.to_csv()), Some(first));
+        course.download(["", "", ""]).export();
+        let book = course.open();
+        let plan = book.plan_export(lms).repeating().expect("an export");
+        assert_eq!(outcome(&plan), "Ada 3, Bo 1, Cy 0");
+        assert!(!plan.file(0).contains("Feedback"), "no fresh download shows the comments");
+        course.saved.extend(plan.record());
         assert!(course.download(["", "", ""]).open().plan_export(lms).repeating().is_none());
         assert_eq!(course.export(), "Ada Cleared, Bo Cleared, Cy Cleared");
+        course.files.pop();
+        let feedback = if lms == Lms::Moodle { "Bo 1" } else { "" };
+        assert_eq!(course.download(["3", "1", "0"]).export(), feedback);
     }
 }
 
@@ -181,7 +223,7 @@ fn spreadsheets_and_backups_carry_the_exports_without_listing_them() {
     assert_eq!(course.correct_key().export(), "Ada Unseen, Bo Unseen");
     let fresh = download(Lms::Canvas, "3", ["3", "2", "0"]);
     let book = grade_with_scores(&publish(&course.items), &[("new.csv", &fresh)], Some(&sheet));
-    assert_eq!(outcome(&book.plan_export(Lms::Canvas), Lms::Canvas), "Ada 1, Bo Differs");
+    assert_eq!(outcome(&book.plan_export(Lms::Canvas)), "Ada 1, Bo Differs");
 }
 
 #[test]
@@ -190,6 +232,8 @@ fn gradebook_of_release_1_10_may_have_been_uploaded() {
         let mut course = Course { saved: Decisions::new(), ..Course::new(lms) };
         course.download(["", "", ""]).correct_key();
         assert_eq!(course.export(), "Ada Unseen, Bo Unseen, Cy Unseen");
+        let doubt = course.open().plan_export(lms).preview().doubt;
+        assert!(doubt.is_some_and(|reason| reason.contains("1.10 or earlier")));
         assert_eq!(course.download(["3", "", "0"]).export(), "Bo 3, Ada Differs");
     }
 }
@@ -198,13 +242,13 @@ fn gradebook_of_release_1_10_may_have_been_uploaded() {
 fn earlier_export_takes_the_place_of_storage() {
     for lms in SYSTEMS {
         let mut course = Course::new(lms);
-        let first = course.download(["", "", ""]).open().plan_export(lms).to_csv();
+        let first = course.download(["", "", ""]).open().plan_export(lms).file(0);
         course.correct_key().download(["3", "2", "0"]);
         for (fresh, expected) in [(2, "Ada 1, Bo Differs"), (3, "Ada Unseen, Bo Unseen")] {
             let mut book = course.open();
             let file = text_input("first.csv", &first, InputRole::Selected);
             book.add_export(&file, lms, |input| input < fresh).expect("an export");
-            assert_eq!(outcome(&book.plan_export(lms), lms), expected);
+            assert_eq!(outcome(&book.plan_export(lms)), expected);
         }
         let file = text_input("download.csv", &course.files[2].1, InputRole::Selected);
         assert!(course.open().add_export(&file, lms, |_| false).is_err());
@@ -217,14 +261,130 @@ fn moodle_row_is_written_only_if_it_changes() {
     let mut course = uploaded(Lms::Moodle);
     course.download(["3,See the solution.", feedback, "0"]);
     assert_eq!(course.open().plan_export(Lms::Moodle).preview().notes, ["Nothing to upload."]);
+}
 
-    // A teacher has deleted Bo's feedback in Moodle, and commented on Ada's work in both places.
-    let changes = course.open().decide(0, Decision::Comment, "Good");
-    course.saved.extend(changes);
-    course.download(["3,See the solution.", "1", "0"]);
-    let notes = course.open().plan_export(Lms::Moodle).preview().notes;
-    assert!(notes[0].ends_with("but not its links or formatting: Ada."), "{notes:?}");
-    assert_eq!(course.export(), "Ada 3, Bo CommentEdited");
+#[test]
+fn students_whose_comments_must_stay_are_in_a_second_file() {
+    let mut course = uploaded(Lms::Moodle);
+    course.correct_key().download(["3,See the solution.", "1,Item 2: 0/2 (Incorrect).", "0"]);
+    let book = course.open();
+    let plan = book.plan_export(Lms::Moodle);
+    assert_eq!(outcome(&plan), "Bo 3, Ada 1");
+    let [first, second] = [0, 1].map(|file| plan.file(file));
+    assert!(first.contains("Feedback comments") && !second.contains("Feedback"));
+    let notes = plan.preview().notes.concat();
+    assert!(notes.contains("did not export: Ada.") && !notes.contains("Allow updating"), "{notes}");
+
+    // The CLI learns the same from both files.
+    course.saved.clear();
+    start_export_log(&mut course.saved);
+    let mut book = course.download(["1,See the solution.", "3", "0"]).open();
+    for file in [first, second] {
+        let file = text_input("export.csv", &file, InputRole::Selected);
+        book.add_export(&file, Lms::Moodle, |input| input < 3).expect("an export");
+    }
+    assert_eq!(book.plan_export(Lms::Moodle).preview().unchanged, 3);
+}
+
+#[test]
+fn upload_option_is_advised_for_a_worksheet_from_before_the_last_export() {
+    let mut course = uploaded(Lms::Moodle);
+    let book = course.correct_key().open();
+    let plan = overwrite_all(&book, Lms::Moodle);
+    assert!(plan.preview().notes.concat().contains("skips them: Ada; Bo."));
+    assert!(!plan.file(0).contains("Feedback"));
+}
+
+#[test]
+fn download_is_fresh_for_an_hour_in_one_visit() {
+    type Change = fn(&mut Course);
+    let changes: [(Change, &str); 5] = [
+        (|course| course.now += HOUR - 1, "Ada 1, Bo 3"),
+        (|course| course.now += HOUR, "Ada Unseen, Bo Unseen"),
+        (|course| course.visit = Visit::default(), "Ada Unseen, Bo Unseen"),
+        (|course| _ = course.restore(), "Ada Unseen, Bo Unseen"),
+        (
+            |course| {
+                course.now += HOUR;
+                course.select_last_file(0);
+            },
+            "Ada Unseen, Bo Unseen",
+        ),
+    ];
+    for lms in SYSTEMS {
+        for (change, expected) in changes {
+            let mut course = uploaded(lms);
+            change(course.download(["3", "1", "0"]).correct_key());
+            assert_eq!(course.export(), expected);
+        }
+        let mut course = uploaded(lms);
+        assert_eq!(course.select_last_file(0).correct_key().export(), "Ada Unseen, Bo Unseen");
+    }
+}
+
+#[test]
+fn download_says_nothing_about_the_other_lms() {
+    let mut course = uploaded(Lms::Moodle);
+    course.correct_key().add(download(Lms::Canvas, "3", ["3", "1", "0"]));
+    assert_eq!(course.export(), "Ada Unseen, Bo Unseen");
+    course.add(download(Lms::Canvas, "50", ["9", "9", "0"])).download(["3", "1", "0"]);
+    assert_eq!(course.export(), "Ada 1, Bo 3");
+}
+
+#[test]
+fn slow_first_export_sends_its_confirmed_zeros_but_a_restored_one_asks() {
+    for lms in SYSTEMS {
+        let mut course = Course::new(lms);
+        let accepted = course.download(["", "", ""]).open().decide(2, Decision::Ruling, "accept");
+        course.saved.extend(accepted);
+        course.now += 5 * HOUR;
+        assert_eq!(outcome(&course.open().plan_export(lms)), "Ada 3, Bo 1, Cy 0");
+
+        assert_eq!(course.restore().export(), "Ada Unseen, Bo Unseen, Cy Unseen");
+        let book = course.open();
+        let plan = book.plan_export(lms);
+        assert!(plan.preview().doubt.is_some_and(|reason| reason.contains("restored")));
+        course.saved.extend(plan.dismiss_doubt());
+        assert_eq!(course.export(), "Ada 3, Bo 1, Cy 0");
+    }
+}
+
+#[test]
+fn only_a_spreadsheet_from_elsewhere_raises_the_question() {
+    let start = || {
+        let mut course = Course::new(Lms::Canvas);
+        course.download(["", "", ""]).now += HOUR;
+        record_decisions(&mut course.saved, salt());
+        course
+    };
+    let mut own = start();
+    let sheet = own.open().to_csv(CsvFormat::Full);
+    let sheet = Spreadsheet::read(&text_input("", &sheet, InputRole::Scores), English);
+    for (mut course, asks) in [(own, false), (start(), true)] {
+        change_spreadsheets(&mut course.saved, &[], None, Some(&sheet), salt());
+        assert_eq!(course.open().plan_export(Lms::Canvas).preview().doubt.is_some(), asks);
+    }
+}
+
+#[test]
+fn kept_grade_is_held_again_only_if_quorates_changes() {
+    for lms in SYSTEMS {
+        let mut course = uploaded(lms);
+        course.download(["3", "2.50", "0"]);
+        let held = course.open().plan_export(lms).preview().held.remove(0);
+        assert_eq!(held.describe(English), "Last exported: 1. LMS: 2.50. Quorate: 1.");
+        course.saved.extend(held.changes);
+        course.now += HOUR;
+        assert_eq!(course.export(), "");
+        assert_eq!(course.download(["3", "2", "0"]).export(), "");
+
+        let kept = course.open().plan_export(lms).preview().kept.remove(0);
+        let decided = course.saved.clone();
+        course.saved.extend(kept.changes);
+        assert_eq!(course.export(), "Bo Differs");
+        course.saved = decided;
+        assert_eq!(course.correct_key().export(), "Ada 1, Bo Differs");
+    }
 }
 
 #[test]
@@ -232,7 +392,7 @@ fn other_maximum_needs_a_choice_for_each_pair_of_maximums() {
     for lms in SYSTEMS {
         let mut course = Course::new(lms);
         let choose = |course: &mut Course, scaling| {
-            let maximum = course.open().other_maximum().expect("another maximum");
+            let maximum = course.open().plan_export(lms).other_maximum().expect("another maximum");
             course.saved.extend(maximum.choose(scaling));
         };
         assert_eq!(course.add(download(lms, "100.00", ["", "", ""])).export(), "");
@@ -242,12 +402,12 @@ fn other_maximum_needs_a_choice_for_each_pair_of_maximums() {
         assert_eq!(course.export(), "Ada 33.33, Bo 100");
 
         course.add(download(lms, "2", ["", "", ""]));
-        assert_eq!(course.open().other_maximum().map(|it| it.scaling), Some(None));
+        assert_eq!(course.open().plan_export(lms).other_maximum().map(|it| it.scaling), Some(None));
         choose(&mut course, Scaling::Keep);
         let error = course.open().plan_export(lms).preview().error.unwrap_or_default();
         assert_eq!(error.contains("would skip the grades above 2"), lms == Lms::Moodle);
         course.items = course.items.replace("points = 2", "points = 3");
-        assert_eq!(course.open().other_maximum().map(|it| it.scaling), Some(None));
+        assert_eq!(course.open().plan_export(lms).other_maximum().map(|it| it.scaling), Some(None));
     }
 }
 

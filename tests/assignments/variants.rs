@@ -13,7 +13,8 @@ use quorate_simulator::{Record, Run, ScheduledAction, Timestamp};
 use quorate_test_tiers::by_tier;
 
 use super::common::{
-    CATALOG, LIBRARY, actions, attempts, builtin_variants, exercise, publish, tasks,
+    CATALOG, LIBRARY, actions, attempts, builtin_variants, exercise, grade, new_submission,
+    publish, solve, tasks,
 };
 
 fn goal_exercise_ids() -> impl Iterator<Item = &'static str> {
@@ -304,4 +305,18 @@ fn variant_record(id: &str) -> String {
     });
     let [pool, chosen] = [exercise_variants(id), &runs.join(" ")].map(|it| Digest::of(&it));
     format!("{id}\t{pool:016x}\t{chosen:016x}")
+}
+
+#[test]
+fn solution_for_another_versions_variant_is_never_a_final_zero() {
+    let items = "[[item]]\nexercise = '''\nraft n5 c0\n100 fire A election\n300 goal 2 leader\n\
+                 300 limit only cut\n'''\nsolution = '350 cut A-BCDE'";
+    let original = publish(items);
+    let mut work = new_submission(&original, "s1", "Ada");
+    solve(&original, &mut work, 0, "350 cut A-BCDE");
+    let edited = publish(&format!("{items}\ntext = 'The exercise starts at 300 ms.'"));
+    let mut book = grade(&edited, &work.encode());
+    book.decide(0, quorate_assignment::Decision::Version, "accept");
+    let row = &book.rows()[0];
+    assert!(row.needs_review() && row.marks[0].reason.contains("another version"), "{row:?}");
 }

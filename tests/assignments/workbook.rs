@@ -31,13 +31,31 @@ fn every_sheet_is_read_or_named() {
     ];
     let bytes = workbook_with_sheets(&sheets.each_ref().map(String::as_bytes), "");
     let content = read_workbook(&bytes).expect("a valid workbook");
-    assert!(LinkReport::new(&content, None, &CATALOG, English).warnings[0].contains("S1, S2, S3"));
+
     let input = Input::new("a.xlsx", content, InputRole::Selected);
     let mut book = grade_inputs(&publish(&quiz()), vec![input]);
     assert_eq!(grades(&book), ["3", "1", ""]);
     assert_eq!(book.rows()[3].origin, "a.xlsx [S3]");
     book.decide(3, Decision::Ruling, "ignore");
     assert_eq!(grades(&book), ["3", "1", "0"]);
+}
+
+#[test]
+fn links_are_graded_in_every_sheet() {
+    quorate_catalog::install();
+    let link =
+        "1.raft.n5.c1.x1.w0~100.fire.B.election~350.cut.B-ACDE~0.exercise.two-leaders~900.end";
+    let sheets = [
+        [["Name", "Link", "Room"], ["Ada", link, "A"]],
+        [["Room", "Link", "Name"], ["B", link, "Bo"]],
+    ];
+    let sheets = sheets.map(|rows| rows.map(sheet_row).concat());
+    let bytes = workbook_with_sheets(&sheets.each_ref().map(String::as_bytes), "");
+    let content = read_workbook(&bytes).expect("a valid workbook");
+    let report = LinkReport::new(&content, None, &CATALOG, English).finish();
+    let rows =
+        report.results().iter().map(|row| (row.line, &*row.name, &*row.cells[2], row.score()));
+    assert_eq!(Vec::from_iter(rows), [(2, "Ada", "A", Some(1)), (4, "Bo", "B", Some(1))]);
 }
 
 #[test]

@@ -476,8 +476,49 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     go_to(&page, "#/assignment/grade");
     assert_eq!(final_grades(&page), grades);
     page.find("button", "Export for Moodle").click();
-    page.wait_for_text("select “Allow updating records that have been modified more recently");
-    assert!(download(&page, "Download grades").1.contains("See me"));
+    page.wait_for_text("This gradebook was restored from a backup");
+    assert!(!page.has("button", "Save the file to upload"));
+    page.find("button", "There was no such export").click();
+    assert_eq!(download(&page, "Save the file to upload").1.lines().count(), 4);
+    page.find("button", "Cy Cedar").click();
+    page.wait_until(
+        "the comment",
+        "return document.querySelector('dialog textarea').value === 'See me'",
+    );
+}
+
+#[test]
+fn worksheet_is_fresh_until_a_reload_and_its_typed_comments_stay() {
+    let page = open("#/assignment/grade");
+    add_course_files(&page, &["hw.toml", "links.txt"]);
+    let worksheet = |[ada, bo]: [&str; 2]| {
+        format!(
+            "Identifier,Full name,ID number,Status,Maximum grade,Last modified (grade),Grade,\
+             Feedback comments\nParticipant 1,Ada Ash,1001,Submitted,15,-,{ada}\n\
+             Participant 2,Bo Birch,1002,Submitted,15,-,{bo}\n\
+             Participant 3,Cy Cedar,1003,Submitted,15,-,,"
+        )
+    };
+    drop_file(&page, "worksheet.csv", &worksheet([",Read this.", "12,"]));
+    page.wait_for_text("2 sources added");
+    page.reload();
+    page.find("button", "Export for Moodle").click();
+    page.wait_for_text("LMS: 12 in an old download");
+    page.wait_for_text("is left out");
+    page.find("button", "Cancel").click();
+
+    drop_file(&page, "worksheet.csv", &worksheet([",Read this.", "13,"]));
+    page.wait_for_text("3 sources added");
+    page.find("button", "Export for Moodle").click();
+    page.wait_for_text("Last exported: none. LMS: 13. Quorate: 10.");
+    page.find("button", "Keep the LMS's grade: Bo Birch").click();
+    page.find("button", "Undo decision: Bo Birch");
+    page.assert_accessible();
+    let (_, first) = download(&page, "Save the first file");
+    assert!(first.contains("Feedback comments") && first.contains("Cy Cedar"), "{first}");
+    let (_, second) = download(&page, "Save the second file");
+    assert!(!second.contains("Feedback") && second.contains("Ada Ash"), "{second}");
+    assert!(!(first + second.as_str()).contains("Bo Birch"));
 }
 
 #[test]
@@ -487,23 +528,23 @@ fn export_preview_lists_the_grades_that_change() {
     page.find("button", "Export for Canvas").click();
     page.wait_for_text("The maximum grade is 100 in the LMS");
     let counts = "return [...document.querySelectorAll('dialog dd')].map(it => it.textContent)";
-    assert_eq!(page.evaluate(counts), json!(["0", "0", "0", "4"]));
+    assert_eq!(page.evaluate(counts), json!([]));
     page.find("button", "Keep the points").click();
-    page.wait_for_text("The LMS has 12.00, and Quorate has 10.");
-    assert_eq!(page.evaluate(counts), json!(["1", "1", "0", "2"]));
+    page.wait_for_text("LMS: 12.00");
+    assert_eq!(page.evaluate(counts), json!(["1", "1", "0", "1", "1"]));
     page.find("button", "Overwrite all").click();
     page.wait_for_text("The grade changes from 12.00 to 10.");
     page.assert_accessible();
-    let (_, csv) = download(&page, "Download grades");
+    let (_, csv) = download(&page, "Save the file to upload");
     assert_eq!(csv.lines().count(), 4, "{csv}");
 
     // The download is no longer fresh, even after a reload.
     page.reload();
     page.find("button", "Export for Canvas").click();
     page.wait_for_text("Nothing to upload.");
-    assert!(!page.has("button", "Download the last export again"));
+    assert!(!page.has("button", "Save these grades again"));
     page.select("dialog summary").click();
-    assert_eq!(download(&page, "Download the last export again").1, csv);
+    assert_eq!(download(&page, "Save these grades again").1, csv);
 }
 
 #[test]

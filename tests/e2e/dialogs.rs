@@ -162,7 +162,7 @@ fn check_gradebook(page: &Page, submission: &str) {
     page.key(Key::Enter);
     page.find_by_prefix("textbox", "Grade override").overwrite("1", Key::Tab);
     close(page, "Close");
-    check(page, "Export for Canvas", &["Cancel", "Download grades"]);
+    check(page, "Export for Canvas", &["Cancel", "Save the file to upload"]);
     page.find("link", "Grade something else").press(&Key::Shift);
     drop_file(page, "quorums.toml", &QUESTIONS.replace("five", "nine"));
     close(page, "Cancel");

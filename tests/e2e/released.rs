@@ -206,7 +206,11 @@ fn assert_has_work_from_1_1_0(page: &Page) {
     confirm_student(page);
     assert_shows(page, "the passed lab step", &["1 of 4 steps"]);
     go_to(page, "#/assignment/grade");
-    assert_shows(page, "both sheets", &["Bo Birch", "Ada Lovelace", "of 2 graded", "(1 graded"]);
+    assert_shows(
+        page,
+        "both sheets",
+        &["Bo Birch", "Ada Lovelace", "of 2 graded", "Needs scoring 1"],
+    );
     page.find("button", "Ada Lovelace").click();
     assert_shows(page, "the lab's points", &["4 / 5"]);
     page.evaluate(CAPTURE_DOWNLOADS);
@@ -227,7 +231,7 @@ fn stored_and_exported_workbooks_and_lab_results_are_preserved() {
 
 #[test]
 fn stored_and_exported_decisions_for_many_students_are_preserved() {
-    let decisions = ["4 graded", "“Enrolled” (roster.csv) is ignored", "1 student gets 0"];
+    let decisions = ["5 of 5 graded", "“Enrolled” (roster.csv) is ignored", "1 student gets 0"];
     assert_shows(&open_with_storage(STORAGE_1_2_0, "#/assignment/grade"), "storage", &decisions);
     let page = PageBuilder::new("#/editor/labs").open();
     restore(&page, PROGRESS_1_2_0);

@@ -57,7 +57,11 @@ fn recipes_for_any_seed() {
                         .expect("the annotation text should be valid");
                 scenario.end = Some(Timestamp::at(at.tick + 300_000));
             }
-            check_sheet(&link(&scenario));
+            // A custom exercise is graded only against its original.
+            let original = LIBRARY.resolve_assignment(&scenario, Language::Chinese).ok();
+            let list = FileContent::Text(link(&scenario));
+            let report = LinkReport::new(&list, original.as_ref(), &CATALOG, Language::Chinese);
+            check_report(report, &link(&scenario));
         },
     );
 }
@@ -67,7 +71,11 @@ fn read(text: &str) -> LinkReport {
 }
 
 fn check_sheet(text: &str) {
-    let report = read(text).finish();
+    check_report(read(text), text);
+}
+
+fn check_report(report: LinkReport, text: &str) {
+    let report = report.finish();
     let grades = report.results();
     for grade in grades {
         assert_eq!(grade.reason.is_empty(), grade.outcome == Outcome::Solved, "{text:?}");

@@ -82,7 +82,8 @@ fn on_timer(name) {{
 fn invariant_p(nodes) {{ for i in 0..15 {{ for node in nodes {{ }} }} {check} }}"#
     );
     let link = stdout(&run_with_stdin(&["link", "-"], script));
-    let output = run_with_stdin(&["grade", "-", "--json"], link);
+    let output =
+        run_with_stdin(&["grade", "-", "--json", "--exercise", link.trim()], link.as_str());
     parse_json_output(&output, &["rows"])["rows"][0].clone()
 }
 

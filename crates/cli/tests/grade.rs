@@ -185,6 +185,10 @@ fn links_are_unwrapped_from_redirects() {
 fn the_maximum_number_of_seeds_is_usable() {
     let link = "1.raft.n5.c1.x1.w0~100.fire.B.election~300.goal.1_20leader_20and_204_20follower\
                 _20for_203000~300.limit.200_20seeds~5000.end";
+    let grade = |link: &str| {
+        let output = run_with_stdin(&["grade", "-", "--json", "--exercise", link], link);
+        parse_json_output(&output, &["rows"])
+    };
     assert_eq!(grade(link)["rows"][0]["pass"], true);
     let long = grade(&link.replace("203000", "2030000").replace("5000.end", "50000.end"));
     assert!(string(&long["rows"][0]["reason"]).contains("with 200 seeds"), "{long}");
@@ -268,7 +272,9 @@ fn an_assignment_is_linked_and_graded_from_a_directory() {
     assert_eq!(students, [r#"Ada 2.5 "graded""#, r#"Bo null "missing""#, r#" null "rejected""#]);
     assert_eq!(grade(&[]).status.code(), Some(1));
     // The unreadable file may be Bo's work.
-    assert!(stdout(&grade(&["--lms", "canvas"])).ends_with("Ada,,1001,,,2.5\r\n"));
+    assert!(
+        stdout(&grade(&["--lms", "canvas", "--first-export"])).ends_with("Ada,,1001,,,2.5\r\n")
+    );
     assert!(stderr(&quorate(&["grade", &submitted])).contains("--assignment"));
 }
 
@@ -317,8 +323,10 @@ fn canvas_grades(files: &str, options: &[&str], stdin: &str) -> (String, String)
     });
     let files: Vec<String> = files.collect();
     let files: Vec<&str> = files.iter().map(String::as_str).collect();
-    let output =
-        run_with_stdin(&[&["grade", "--lms", "canvas"], &files[..], options].concat(), stdin);
+    let output = run_with_stdin(
+        &[&["grade", "--lms", "canvas", "--first-export"], &files[..], options].concat(),
+        stdin,
+    );
     let csv = stdout(&output);
     let grades: Vec<_> = csv.lines().skip(2).filter_map(|line| line.rsplit(',').next()).collect();
     (grades.join(","), stderr(&output).split_whitespace().collect::<Vec<_>>().join(" "))
@@ -341,7 +349,11 @@ fn course_files_give_correct_or_no_grades_with_warnings() {
         ("hw.toml roster.csv truncated", "10,0", "incomplete"),
         ("hw.toml canvas-roster.csv links.txt", "10,10,5", "excused"),
         ("hw.toml canvas-graded.csv links.txt", "10,5", "Ada 1001: The grade changes from 12"),
-        ("hw.toml canvas-graded.csv links.txt", "10,5", "1 unchanged, 1 changed, 1 withheld"),
+        (
+            "hw.toml canvas-graded.csv links.txt",
+            "10,5",
+            "1 unchanged, 1 changed, 0 held, 1 not final",
+        ),
         ("hw.toml roster-1251.csv", "", "Read as windows-1251"),
         ("hw.toml roster.csv submissions.zip", "10,10,0", "2 submissions ("),
         ("hw-choices-moved.toml links.txt", "", "different version"),
@@ -355,17 +367,17 @@ fn course_files_give_correct_or_no_grades_with_warnings() {
 }
 
 #[test]
-fn moodle_export_names_the_upload_option_and_unused_edits() {
+fn moodle_export_names_omitted_feedback_and_unused_edits() {
     let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/assignments/moodle");
     let export = |scores: &str| {
         let assignment = format!("--assignment={directory}/homework.toml");
         let scores = format!("--scores={directory}/{scores}");
-        let output = quorate(&["grade", "--lms=moodle", &assignment, &scores]);
+        let output = quorate(&["grade", "--lms=moodle", "--first-export", &assignment, &scores]);
         (output.status.code(), Vec::from_iter(stderr(&output).split_whitespace()).join(" "))
     };
     let (status, messages) = export("edited-moodle-columns.csv");
     assert_eq!(status, Some(0));
-    assert!(messages.contains("select “Allow updating records"), "{messages}");
+    assert!(messages.contains("students is left out"), "{messages}");
     assert!(messages.contains("“Grade (input)” are not imported (line 3)"), "{messages}");
 
     let (status, messages) = export("last-week.csv");

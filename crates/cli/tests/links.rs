@@ -73,7 +73,8 @@ fn a_compressed_submission_is_graded_like_a_plain_one() {
         link_of("raft n3\n0 by Ada\n100 question Who?\n100 right B\n100 wrong A\n200 end");
     let packed = pack(solution.as_bytes(), Framing::Zlib);
     let list = format!("name,link\nAda,{solution}\nBob,z1.{packed}.end\n");
-    let report = parse_json_output(&run_with_stdin(&["grade", "-", "--json"], list), &["rows"]);
+    let arguments = ["grade", "-", "--json", "--exercise", &solution];
+    let report = parse_json_output(&run_with_stdin(&arguments, list), &["rows"]);
     assert_eq!(report["rows"][0]["judged"], true, "{report}");
     assert_eq!(report["rows"][1]["judged"], true, "{report}");
 }

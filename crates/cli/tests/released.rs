@@ -180,7 +180,17 @@ fn released_message_kinds_that_never_existed_still_parse() {
 /// for one custom exercise. [`TABLES`] has the later exercises.
 #[test]
 fn released_submissions_keep_their_grades() {
-    assert_table("grade submissions.csv --csv", GRADES);
+    // The last rows solve a custom exercise, which is graded only against its original.
+    let (builtin, custom) = GRADES.split_at(GRADES.find("54,Student 53").expect("its first row"));
+    let (header, rows) = builtin.split_once('\n').expect("a header");
+    let unclear = |rows: &str| "*,*,*,Unclear,*,*,*,*,*,*,*,*\n".repeat(rows.lines().count());
+    assert_table("grade submissions.csv --csv", &[builtin, &unclear(custom)].concat());
+    // Line 2 has the same run as the first of them, but is not graded now.
+    let custom = custom.replacen(",2,Bo,", ",,Bo,", 1);
+    assert_table(
+        "grade submissions.csv --exercise exercise.txt --csv",
+        &[header, "\n", &unclear(rows), &custom].concat(),
+    );
 }
 
 /// `assignment/homework.toml` has every type of item, and `assignment/exercises.txt` solves a

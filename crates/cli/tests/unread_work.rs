@@ -7,6 +7,7 @@ use crate::common::{command, stderr, stdout};
 fn export(arguments: &str, column: usize) -> (String, String) {
     let output =
         command(&["grade", "--assignment", "quiz.toml", "--lms=canvas", "--overwrite=all"])
+            .arg("--first-export")
             .args(arguments.split(' '))
             .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/unread-work"))
             .output()

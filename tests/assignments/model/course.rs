@@ -20,6 +20,9 @@ pub(super) struct Question {
     pub(super) points: usize,
 }
 
+/// The wording that the student saw, and the answer, by question.
+pub(super) type Answers = BTreeMap<usize, (usize, Option<usize>)>;
+
 #[derive(Clone, Debug)]
 pub(super) struct Attempt {
     pub(super) author: usize,
@@ -27,8 +30,7 @@ pub(super) struct Attempt {
     pub(super) typed_id: String,
     /// True if the ID is wrong, and the teacher has not assigned the attempt.
     pub(super) is_stray: bool,
-    /// The wording that the student saw, and the answer, by question.
-    pub(super) answers: BTreeMap<usize, (usize, Option<usize>)>,
+    pub(super) answers: Answers,
     pub(super) is_ignored: bool,
     pub(super) accepted_at: Option<usize>,
 }
@@ -67,13 +69,35 @@ impl<T: Ord + Clone> Word<T> {
     }
 }
 
+/// The only situations in which the gradebook may ask for a review, although the model has a grade.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Review {
+    /// No link has been read, so the files may be the wrong ones.
+    NoSubmissions,
+    /// An attempt with a wrong ID is the student's, or has the student's ID.
+    StrayAttempt,
+    AllAttemptsIgnored,
+    /// The student has no attempt, but the LMS has had a grade.
+    GradedInLms,
+    /// The rosters no longer tell the student from another.
+    ConfusedStudent,
+    /// The student did not see the current wording of a question.
+    UnseenQuestion,
+    /// The assignment was edited after a score for a question that the student saw differently.
+    ScoreBeforeEdit,
+    /// An answer has no score for the current points, and only an override settles the grade.
+    UnscoredAnswer,
+    /// There is an override about other work.
+    OtherOverride,
+}
+
 /// What the gradebook may show for a student.
 #[derive(Debug)]
 pub(super) struct Expected {
     /// `None` if the grade must be withheld.
     pub(super) result: Option<(usize, String)>,
-    /// True if the gradebook may withhold it.
-    pub(super) is_open: bool,
+    /// The reasons for which the gradebook may withhold it.
+    pub(super) reviews: Vec<Review>,
 }
 
 #[derive(Clone, Default, Debug)]
@@ -170,11 +194,11 @@ impl Course {
 
     pub(super) fn expected(&self, student: usize) -> Expected {
         let counted = self.counted(student);
-        let mut is_open = self.has_doubt(student);
+        let mut reviews = self.doubts(student);
         let comment = self.comments.get(&student).map_or(Some(String::new()), Word::agreed);
-        let sum = counted.map_or(Some(0), |attempt| self.sum(attempt, &mut is_open));
-        let grade = self.overridden(student, sum, &mut is_open);
-        Expected { result: grade.zip(comment), is_open }
+        let sum = counted.map_or(Some(0), |attempt| self.sum(attempt, &mut reviews));
+        let grade = self.overridden(student, sum, &mut reviews);
+        Expected { result: grade.zip(comment), reviews }
     }
 
     /// Until the teacher assigns a stray attempt, an override of the student's other work stands.
@@ -197,21 +221,25 @@ impl Course {
         course.expected(student)
     }
 
-    /// True if it is unclear whose work an attempt or a decision is about.
-    fn has_doubt(&self, student: usize) -> bool {
+    /// Returns the reasons for a review that do not depend on one answer.
+    fn doubts(&self, student: usize) -> Vec<Review> {
         let is_claimed = |attempt: &Attempt| {
             attempt.is_stray && (attempt.author == student || attempt.typed_id == id(student))
         };
-        let is_all_ignored =
-            self.counted(student).is_none() && self.attempts_of(student).next().is_some();
-        self.attempts.iter().any(is_claimed)
-            || is_all_ignored
-            || (self.counted(student).is_none() && self.graded_in_lms.contains(&student))
-            || self.confused.contains(&student)
-            || self.doubtful_scores.get(&student).is_some_and(|time| *time < self.edited_at)
+        let has_none = self.counted(student).is_none();
+        let scored_at = self.doubtful_scores.get(&student);
+        let situations = [
+            (Review::NoSubmissions, self.attempts.is_empty()),
+            (Review::StrayAttempt, self.attempts.iter().any(is_claimed)),
+            (Review::AllAttemptsIgnored, has_none && self.attempts_of(student).next().is_some()),
+            (Review::GradedInLms, has_none && self.graded_in_lms.contains(&student)),
+            (Review::ConfusedStudent, self.confused.contains(&student)),
+            (Review::ScoreBeforeEdit, scored_at.is_some_and(|time| *time < self.edited_at)),
+        ];
+        situations.into_iter().filter(|(_, applies)| *applies).map(|(review, _)| review).collect()
     }
 
-    fn sum(&self, attempt: usize, is_open: &mut bool) -> Option<usize> {
+    fn sum(&self, attempt: usize, reviews: &mut Vec<Review>) -> Option<usize> {
         let is_accepted =
             self.accepted_versions.get(&attempt).is_some_and(|time| *time > self.edited_at);
         let mut sum = Some(0);
@@ -223,31 +251,42 @@ impl Course {
                 let seen = word.seen.iter().find(|seen| seen.id == question.id);
                 let seen = seen.expect("the question was scored");
                 let is_current = word.time > self.edited_at;
-                *is_open |= !(is_current || is_settled && seen.wording == question.wording);
+                if !(is_current || is_settled && seen.wording == question.wording) {
+                    reviews.push(Review::ScoreBeforeEdit);
+                }
                 word.agreed().filter(|_| seen.points == question.points)
             } else {
-                *is_open |= !is_settled;
+                if !is_settled {
+                    reviews.push(Review::UnseenQuestion);
+                }
                 match answer {
                     Some(_) if question.is_essay => None,
                     Some(choice) if choice == question.correct => Some(question.points),
                     _ => Some(0),
                 }
             };
-            *is_open |= points.is_none();
+            if points.is_none() {
+                reviews.push(Review::UnscoredAnswer);
+            }
             sum = sum.zip(points).map(|(sum, points)| sum + points);
         }
         sum
     }
 
     /// An override holds for the work and the maximum points that the teacher saw.
-    fn overridden(&self, student: usize, sum: Option<usize>, is_open: &mut bool) -> Option<usize> {
+    fn overridden(
+        &self,
+        student: usize,
+        sum: Option<usize>,
+        reviews: &mut Vec<Review>,
+    ) -> Option<usize> {
         let counted = self.counted(student);
         let own = self.overrides.get(&(student, counted));
         let accepted_at = counted.and_then(|attempt| self.attempts[attempt].accepted_at);
         let settled_at = accepted_at.max(own.map(|word| word.time));
         for (&(owner, attempt), word) in &self.overrides {
             if owner == student && attempt != counted {
-                *is_open = true;
+                reviews.push(Review::OtherOverride);
                 if settled_at < Some(word.time) {
                     return None;
                 }

@@ -4,9 +4,10 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
+use quorate_assignment::backup::{self, Documents, keys};
 use quorate_assignment::{
     CsvFormat, Decisions, Gradebook, Input, InputRole, PublishedAssignment, Row, Spreadsheet,
-    Table, change_spreadsheets, record_decisions,
+    Table, Visit, change_spreadsheets, record_decisions, start_export_log,
 };
 use quorate_core::Language::English;
 
@@ -28,21 +29,47 @@ thread_local! {
     static READ: RefCell<VecDeque<Reading>> = RefCell::default();
 }
 
-/// What one browser has stored.
+/// What one browser has stored, and what its tab knows.
 #[derive(Clone)]
 pub(super) struct Desk {
     pub(super) published: Rc<PublishedAssignment>,
     pub(super) files: Vec<File>,
     pub(super) sheets: Vec<File>,
     pub(super) saved: Decisions,
+    pub(super) visit: Visit,
+    /// The time in milliseconds.
+    pub(super) now: u64,
 }
 
 impl Desk {
+    pub(super) fn new(published: Rc<PublishedAssignment>) -> Self {
+        let mut saved = Decisions::new();
+        start_export_log(&mut saved);
+        Self { published, files: vec![], sheets: vec![], saved, visit: Visit::default(), now: 0 }
+    }
+
+    /// Adds a file that was last written at `modified`.
+    pub(super) fn add(&mut self, file: File, modified: u64) {
+        self.visit.add(&file_input(&file), modified, self.now);
+        if !self.files.contains(&file) {
+            self.files.push(file);
+        }
+    }
+
+    /// Another computer, on which a backup of this one has been restored.
+    pub(super) fn restored(&mut self) -> Self {
+        record_decisions(&mut self.saved, salt());
+        let key = format!("{}homework", keys::DECISIONS);
+        let text = serde_json::to_string(&Vec::from_iter(&self.saved)).expect("JSON");
+        let file = Documents::from([(key.clone(), text)]);
+        let merged = backup::merge(&Documents::new(), &file, &backup::Choices::new(), salt());
+        let (_, text) = merged.changes.into_iter().find(|(other, _)| *other == key).expect(&key);
+        let pairs: Vec<(String, String)> = serde_json::from_str(&text.expect(&key)).expect("JSON");
+        Self { saved: pairs.into_iter().collect(), visit: Visit::default(), ..self.clone() }
+    }
+
     pub(super) fn read(&self) -> Gradebook {
-        let files = self.files.iter().map(|(name, text)| {
-            let role = if name.contains('/') { InputRole::Collected } else { InputRole::Selected };
-            text_input(name, text, role)
-        });
+        let files = self.files.iter().map(file_input);
         let inputs = Vec::from_iter(files.chain(self.sheets.iter().map(sheet_input)));
         READ.with_borrow_mut(|read| {
             let mut known = read.iter().filter(|(old, ..)| Rc::ptr_eq(old, &self.published));
@@ -59,6 +86,7 @@ impl Desk {
 
     pub(super) fn open(&mut self) -> Gradebook {
         let mut book = self.read();
+        book.set_time(&self.visit, self.now);
         book.apply_imported(&mut self.saved, salt());
         while book.step() {}
         book
@@ -70,10 +98,11 @@ impl Desk {
         Sheet(rows.into_iter().map(|row| row.cells).collect())
     }
 
-    /// Another computer, or the CLI, which has nothing but an export.
+    /// Another computer, which has nothing but an export.
     pub(super) fn with_only(&self, sheet: &Sheet) -> Self {
-        let published = self.published.clone();
-        Self { published, files: Vec::new(), sheets: vec![sheet.file()], saved: Decisions::new() }
+        let mut other = Self { now: self.now, ..Self::new(self.published.clone()) };
+        other.import(sheet.file());
+        other
     }
 
     pub(super) fn import(&mut self, file: File) {
@@ -92,6 +121,11 @@ impl Desk {
         let [removed, added] = [removed, added].map(|file| file.map(read));
         change_spreadsheets(&mut self.saved, &kept, removed.as_ref(), added.as_ref(), salt());
     }
+}
+
+fn file_input((name, text): &File) -> Input {
+    let role = if name.contains('/') { InputRole::Collected } else { InputRole::Selected };
+    text_input(name, text, role)
 }
 
 fn sheet_input((name, text): &File) -> Input {

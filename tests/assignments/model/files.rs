@@ -76,11 +76,12 @@ pub(super) fn worksheet(course: &Course, links: &[String], hour: usize, server: 
             None => "No submission,-,".into(),
         };
         let record = &server.records[student];
-        let date = record.modified.map(|it| format!("2027-04-01 {}:{:02}", 10 + it / 60, it % 60));
-        let (grade, date) = (grade(record), date.unwrap_or("-".into()));
+        let grade = grade(record);
+        let date = date(record);
         format!(
             "Participant 4{student},{name},s{student}@example.org,Seat {student},{grade},{MAXIMUM},\
-             {work},{date},"
+             {work},{date},{}",
+            comment(record)
         )
     });
     let header = "Identifier,Full name,Email address,Place,Grade,Maximum grade,Status,\
@@ -90,6 +91,30 @@ pub(super) fn worksheet(course: &Course, links: &[String], hour: usize, server: 
 
 fn grade(record: &Record) -> String {
     record.grade.map_or_default(|grade| grade.to_string())
+}
+
+fn date(record: &Record) -> String {
+    match record.modified {
+        Some(minute) => format!("2027-04-01 {}:{:02}", 10 + minute / 60, minute % 60),
+        None => "-".into(),
+    }
+}
+
+/// Moodle's download has only the text, without the tags.
+fn comment(record: &Record) -> String {
+    let pieces = record.comment.split('<');
+    pieces.map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text)).collect()
+}
+
+/// The worksheet of a course that collects the work elsewhere.
+pub(super) fn worksheet_with_ids(server: &Server) -> String {
+    let rows = NAMES.iter().zip(&server.records).enumerate().map(|(student, (name, record))| {
+        let cells = [id(student), grade(record), date(record), comment(record)].join(",");
+        format!("Participant 4{student},{name},No submission,{MAXIMUM},{cells}")
+    });
+    let header = "Identifier,Full name,Status,Maximum grade,ID number,Grade,\
+                  Last modified (grade),Feedback comments";
+    table("", header, rows).1
 }
 
 pub(super) fn canvas_gradebook(server: &Server) -> File {

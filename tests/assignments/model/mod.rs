@@ -3,7 +3,7 @@
 //! After each step:
 //!
 //! 1. Each final grade and comment equals the model's, or the grade is withheld.
-//! 2. If the model has no open question, the grade is final.
+//! 2. The grade is final, except in the situations that [`course::Review`] names.
 //! 3. Exporting and importing without edits changes nothing.
 //! 4. File order, repeated files and a link's route change nothing.
 //! 5. A decision about one student's work never changes another student's result.
@@ -15,15 +15,19 @@
 //!
 //! 9. A grade that was changed in the LMS is not replaced without a decision.
 //! 10. After a fresh download, every other final grade arrives, in the chosen scale.
+//! 11. A comment that was typed in Moodle stays as it is.
+//! 12. After a fresh download, every other comment of such a grade arrives.
+//! 13. Once the teacher keeps the LMS's grade, it is not held until Quorate's changes.
 
 mod course;
 mod desk;
 mod files;
 mod lms;
+mod rare;
 mod released;
 mod steps;
 
-use quorate_assignment::{Gradebook, Lms};
+use quorate_assignment::Gradebook;
 use quorate_test_tiers::by_tier;
 
 use course::{Expected, NAMES, id};
@@ -32,9 +36,8 @@ use files::{MISLISTED, WRONG_ID};
 use steps::{Roster, Sequence};
 
 const STEPS: usize = 14;
-/// Each reaches a case that few sequences do.
-const RARE_SEEDS: [u64; 6] = [1045, 3161, 4930, 7932, 26726, 72386];
-
+/// The number of the checks of invariants 3 and 4. A random step gets at most one.
+const OTHER_CHECKS: usize = 3;
 type Checked = Result<(), String>;
 
 fn ensure_same<T: PartialEq + std::fmt::Debug>(rule: &str, one: &T, other: &T) -> Checked {
@@ -66,16 +69,14 @@ impl Sequence {
 
     fn compare(&self, student: usize, expected: Expected, results: &Results) -> Checked {
         let Some([grade, comment, shown_id]) = results.get(&student) else {
-            // Until a link has been read, the gradebook gives nobody 0.
-            let is_open = expected.is_open || self.links.is_empty();
-            if is_open || expected.result.is_none() {
+            if !expected.reviews.is_empty() || expected.result.is_none() {
                 return Ok(());
             }
             return Err(format!("2: student {student} is withheld, but has {expected:?}"));
         };
         let shown = grade.parse().ok().map(|grade| (grade, comment.clone()));
         let standing =
-            self.course.standing_override(student).filter(|it| Some(it) == shown.as_ref());
+            self.course.standing_override(student).filter(|result| Some(result) == shown.as_ref());
         let meant = standing.or(expected.result);
         ensure_same(&format!("1: student {student}"), &shown, &meant)?;
         match self.roster {
@@ -85,7 +86,8 @@ impl Sequence {
         }
     }
 
-    fn check(&mut self) -> Checked {
+    /// Checks the grades against the model, and the invariant with the index `other`, if any.
+    fn check(&mut self, other: usize) -> Checked {
         let book = self.desk.open();
         let before = snapshot(&book)?;
         let explain = |error: String| {
@@ -97,9 +99,8 @@ impl Sequence {
         }
         let same = |rule, mut desk: Desk| ensure_same(rule, &before, &snapshot(&desk.open())?);
 
-        // Every step is checked against the model, and by one of the other rules.
         let mut desk = self.desk.clone();
-        match self.dice.below(4) {
+        match other {
             0 => {
                 let sheet = desk.export();
                 let mut other = desk.with_only(&sheet);
@@ -135,7 +136,8 @@ fn run(seed: u64) -> Checked {
 fn run_sequence(mut sequence: Sequence) -> Checked {
     for _ in 0..STEPS {
         let checked = sequence.step().and_then(|()| sequence.use_lms());
-        let checked = checked.and_then(|()| sequence.check());
+        let other = sequence.dice.below(OTHER_CHECKS + 1);
+        let checked = checked.and_then(|()| sequence.check(other));
         checked.map_err(|error| format!("{error}\n{}", sequence.log.join("\n")))?;
     }
     Ok(())
@@ -143,7 +145,7 @@ fn run_sequence(mut sequence: Sequence) -> Checked {
 
 #[test]
 fn gradebook_follows_the_model() {
-    for seed in (0..by_tier(15, 60)).chain(RARE_SEEDS) {
+    for seed in 0..by_tier(15, 60) {
         run(seed).unwrap_or_else(|error| panic!("{error}"));
     }
 }
@@ -154,30 +156,22 @@ fn withholding_every_grade_violates_the_model() {
     while sequence.links.is_empty() {
         sequence.step().expect("a valid step");
     }
-    assert!((0..NAMES.len()).any(|it| sequence.check_student(it, &Results::new()).is_err()));
+    assert!(
+        (0..NAMES.len()).any(|student| sequence.check_student(student, &Results::new()).is_err())
+    );
 }
 
-#[test]
-fn forgetting_the_exports_violates_the_model() {
-    for system in [Lms::Moodle, Lms::Canvas] {
-        let sequences = (0..100).map(Sequence::new).filter(|it| it.server.system == Some(system));
-        let mut errors = sequences.filter_map(|mut sequence| {
-            sequence.server.is_forgetful = true;
-            run_sequence(sequence).err()
-        });
-        assert!(errors.any(|error| error.starts_with("9:")), "{system:?}");
-    }
-}
-
-/// Lists the violations in the sequences from `FIRST` to `LAST`, without stopping at one.
+/// Runs the sequences from `FIRST` to `LAST`, and lists every violation before it fails.
 #[test]
 #[ignore = "takes as long as it is told to"]
 fn generator_of_violations() {
     let bound = |name| std::env::var(name).expect(name).parse::<u64>().expect(name);
+    let mut failed = Vec::new();
     for seed in bound("FIRST")..=bound("LAST") {
-        match run(seed) {
-            Ok(()) => println!("passed {seed}"),
-            Err(error) => println!("FAILED {error}\n"),
+        if let Err(error) = run(seed) {
+            println!("{error}\n");
+            failed.push(seed);
         }
     }
+    assert!(failed.is_empty(), "these seeds violate the model: {failed:?}");
 }

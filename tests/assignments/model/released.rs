@@ -8,7 +8,7 @@ use std::rc::Rc;
 use quorate_assignment::Decisions;
 use quorate_scenario::deflate::{Framing, pack, unpack};
 
-use super::super::common::publish;
+use super::super::common::{open_old, publish};
 use super::desk::{Desk, File, Results, results, student_in};
 use super::steps::Sequence;
 use super::{STEPS, files};
@@ -62,9 +62,7 @@ fn generator_of_released_sequences() {
 
 #[test]
 fn sequences_of_1_10_keep_their_correct_grades() {
-    check_record("1.10.0", |desk, mut old| {
-        desk.read().upgrade_decisions(&mut old, &mut desk.saved, 0);
-    });
+    check_record("1.10.0", |desk, mut old| open_old(&mut desk.read(), &mut old, &mut desk.saved));
 }
 
 #[test]
@@ -81,7 +79,7 @@ fn check_record(version: &str, restore: fn(&mut Desk, Decisions)) {
         let (seed, items, files, sheets, decisions, export, expected): Recorded =
             serde_json::from_slice(&json).expect("a sequence");
         let published = Rc::new(publish(&items));
-        let mut stored = Desk { published, files, sheets, saved: Decisions::new() };
+        let mut stored = Desk { files, sheets, saved: Decisions::new(), ..Desk::new(published) };
         restore(&mut stored, decisions);
         let exported =
             Desk { files: vec![], sheets: vec![export], saved: Decisions::new(), ..stored.clone() };

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::{Decision as Cell, Decisions, Gradebook, Lms};
+use quorate_assignment::{Decision as Cell, Gradebook, Lms};
 
 use super::super::classes::Dice;
 use super::super::common::publish;
-use super::course::{Act, Attempt, CHOICES, Course, Decision, NAMES, Question, id};
+use super::course::{Act, Answers, Attempt, CHOICES, Course, Decision, NAMES, Question, id};
 use super::desk::{Desk, File, Sheet, results, student_in};
 use super::files::{self, MISLISTED};
-use super::lms::Server;
+use super::lms::{Fault, Server};
 use super::{Checked, ensure_same, snapshot};
 
 const SUBMITTERS: usize = 4;
@@ -24,16 +24,33 @@ pub(super) enum Roster {
     Correct,
 }
 
+/// What an edit of the assignment changes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Edit {
+    /// The list of items.
+    Structure,
+    /// A question's wording, or the order of its choices.
+    Text,
+    /// The points or the correct choice.
+    Key,
+}
+
 pub(super) struct Sequence {
     pub(super) course: Course,
     pub(super) desk: Desk,
-    pub(super) server: Server,
+    pub(super) servers: Vec<Server>,
+    /// The time in milliseconds.
+    pub(super) now: u64,
+    /// True once a restored backup may lack an export.
+    pub(super) has_lost_export: bool,
+    pub(super) fault: Option<Fault>,
     pub(super) dice: Dice,
     pub(super) roster: Roster,
     /// The link of each attempt.
     pub(super) links: Vec<String>,
     pub(super) log: Vec<String>,
-    uses_moodle: bool,
+    /// True if the students submit in Moodle, which is then the first server.
+    pub(super) uses_moodle: bool,
     deleted: Vec<Question>,
     /// True once items have moved, so that a reworded one may be taken for another.
     pub(super) is_restructured: bool,
@@ -41,7 +58,7 @@ pub(super) struct Sequence {
     earlier_sheets: Vec<File>,
 }
 
-fn question(id: usize, is_essay: bool) -> Question {
+pub(super) fn question(id: usize, is_essay: bool) -> Question {
     let points = if is_essay { 5 } else { 2 };
     Question { id, is_essay, wording: 0, first_choice: 0, correct: 0, points }
 }
@@ -58,34 +75,48 @@ fn row_of(book: &Gradebook, student: usize, attempt: Option<usize>) -> Result<us
 impl Sequence {
     pub(super) fn new(seed: u64) -> Self {
         let mut dice = Dice::new(seed);
-        let mut course = Course::default();
-        course.questions = vec![question(0, true), question(1, dice.below(2) == 0)];
+        let has_two_essays = dice.below(2) == 0;
         let roster =
             dice.pick(&[Roster::Names, Roster::Worksheet, Roster::Mistaken, Roster::Correct]);
-        let server = Server::new(match roster {
-            Roster::Worksheet => Some(Lms::Moodle),
-            Roster::Correct => Some(Lms::Canvas),
-            Roster::Names | Roster::Mistaken => None,
-        });
-        let file = match roster {
-            Roster::Names => files::roster_of_names(&Vec::from_iter(0..NAMES.len())),
-            Roster::Worksheet => files::worksheet(&course, &[], 9, &server),
-            Roster::Mistaken | Roster::Correct => files::roster(roster == Roster::Correct),
-        };
-        let published = Rc::new(publish(&files::definition(&course.questions)));
-        Self {
-            desk: Desk { published, files: vec![file], sheets: vec![], saved: Decisions::new() },
+        let mut sequence = Self::with(roster, has_two_essays, dice);
+        if roster == Roster::Correct && sequence.dice.below(2) == 0 {
+            sequence.servers.push(Server::new(Lms::Moodle));
+        }
+        sequence
+    }
+
+    /// Starts with an essay, and with another essay or a choice.
+    pub(super) fn with(roster: Roster, has_two_essays: bool, dice: Dice) -> Self {
+        let mut course = Course::default();
+        course.questions = vec![question(0, true), question(1, has_two_essays)];
+        let mut sequence = Self {
+            desk: Desk::new(Rc::new(publish(&files::definition(&course.questions)))),
             log: vec![format!("{roster:?}, {:?}", course.questions)],
             uses_moodle: roster == Roster::Worksheet,
             course,
-            server,
+            servers: match roster {
+                Roster::Worksheet => vec![Server::new(Lms::Moodle)],
+                Roster::Correct => vec![Server::new(Lms::Canvas)],
+                Roster::Names | Roster::Mistaken => Vec::new(),
+            },
+            now: 0,
+            has_lost_export: false,
+            fault: None,
             dice,
             roster,
             links: Vec::new(),
             deleted: Vec::new(),
             is_restructured: false,
             earlier_sheets: Vec::new(),
+        };
+        match roster {
+            Roster::Names => {
+                sequence.desk.files.push(files::roster_of_names(&Vec::from_iter(0..NAMES.len())));
+            }
+            Roster::Worksheet => sequence.add_worksheet(9),
+            Roster::Mistaken | Roster::Correct => sequence.set_roster(roster),
         }
+        sequence
     }
 
     pub(super) fn step(&mut self) -> Checked {
@@ -103,7 +134,11 @@ impl Sequence {
             9 => self.paste_link()?,
             10 => self.fork()?,
             11 => self.exchange_files(),
-            _ => self.decide()?,
+            _ => {
+                let round = self.decisions();
+                let uses_sheet = self.dice.below(2) == 0;
+                self.decide(round, uses_sheet)?;
+            }
         }
         Ok(())
     }
@@ -129,23 +164,23 @@ impl Sequence {
             };
             (question.id, (question.wording, answer))
         });
-        let attempt = Attempt {
-            author,
-            is_stray: typed_id != id(author),
-            typed_id,
-            answers: answers.collect(),
-            is_ignored: false,
-            accepted_at: None,
-        };
+        let answers = answers.collect();
+        self.submit_as(author, typed_id, answers);
+        true
+    }
+
+    pub(super) fn submit_as(&mut self, author: usize, typed_id: String, answers: Answers) {
+        let is_stray = typed_id != id(author);
+        let attempt =
+            Attempt { author, typed_id, is_stray, answers, is_ignored: false, accepted_at: None };
         self.log.push(format!("submit {}: {attempt:?}", self.links.len()));
         self.course.attempts.push(attempt);
         self.links.push(files::link(&self.course, &self.desk.published));
-        true
     }
 
     /// Adds a file with the latest link, or else with any earlier ones.
     fn deliver(&mut self, is_new: bool) {
-        let Self { course, links, desk, server, dice, .. } = self;
+        let Self { course, links, desk, dice, .. } = self;
         let route = dice.below(if self.uses_moodle { 4 } else { 2 });
         let added = match route {
             0 => {
@@ -159,8 +194,8 @@ impl Sequence {
                 vec![files::form(course, links)]
             }
             2 => {
-                server.note_download();
-                vec![files::worksheet(course, links, dice.pick(&[9, 17]), server)]
+                let hour = dice.pick(&[9, 17]);
+                return self.add_worksheet(hour);
             }
             _ => files::archive(course, links),
         };
@@ -168,18 +203,37 @@ impl Sequence {
         desk.files.extend(added);
     }
 
+    fn add_worksheet(&mut self, hour: usize) {
+        let file = files::worksheet(&self.course, &self.links, hour, &self.servers[0]);
+        self.log.push(format!("add {}", file.0));
+        self.add_download(0, file);
+    }
+
     fn change_roster(&mut self) {
-        let file = if self.roster == Roster::Names {
+        if self.roster == Roster::Names {
             let mut order = Vec::from_iter(0..NAMES.len());
             self.dice.shuffle(&mut order);
-            self.course.confused.extend(SUBMITTERS..NAMES.len());
-            files::roster_of_names(&order)
+            self.reorder_roster(&order);
+        } else if self.roster != Roster::Worksheet || self.dice.below(2) == 0 {
+            self.set_roster(Roster::Correct);
         } else {
-            let is_correct = self.roster != Roster::Worksheet || self.dice.below(2) == 0;
-            self.roster = if is_correct { Roster::Correct } else { Roster::Mistaken };
-            files::roster(is_correct)
-        };
-        self.log.push(format!("roster {:?}", self.roster));
+            self.set_roster(Roster::Mistaken);
+        }
+    }
+
+    pub(super) fn reorder_roster(&mut self, order: &[usize]) {
+        self.course.confused.extend(SUBMITTERS..NAMES.len());
+        self.log.push(format!("roster in the order {order:?}"));
+        self.replace_file(files::roster_of_names(order));
+    }
+
+    pub(super) fn set_roster(&mut self, roster: Roster) {
+        self.roster = roster;
+        self.log.push(format!("roster {roster:?}"));
+        self.replace_file(files::roster(roster == Roster::Correct));
+    }
+
+    fn replace_file(&mut self, file: File) {
         self.desk.files.retain(|(name, _)| *name != file.0);
         self.desk.files.push(file);
     }
@@ -199,29 +253,47 @@ impl Sequence {
             6 => questions[index].points += 1,
             _ => questions[index].correct = dice.below(CHOICES),
         }
-        self.is_restructured |= edit <= 3;
-        if edit <= 5 {
-            course.edited_at = course.time;
+        self.republish(match edit {
+            0..=3 => Edit::Structure,
+            4 | 5 => Edit::Text,
+            _ => Edit::Key,
+        });
+    }
+
+    /// Publishes the course's questions after an edit.
+    pub(super) fn republish(&mut self, edit: Edit) {
+        self.is_restructured |= edit == Edit::Structure;
+        if edit != Edit::Key {
+            self.course.edited_at = self.course.time;
         }
-        self.log.push(format!("edit {questions:?}"));
-        self.desk.published = Rc::new(publish(&files::definition(questions)));
+        self.log.push(format!("edit {:?}", self.course.questions));
+        self.desk.published = Rc::new(publish(&files::definition(&self.course.questions)));
     }
 
     /// Moves to another computer, or imports an earlier file again.
     fn exchange_files(&mut self) {
         if self.earlier_sheets.is_empty() || self.dice.below(2) == 0 {
-            self.log.push("continue with an export alone".into());
-            let sheet = self.desk.export();
-            self.desk = self.desk.with_only(&sheet);
-            self.earlier_sheets.push(sheet.file());
+            self.continue_with_export();
         } else {
             let index = self.dice.below(self.earlier_sheets.len());
-            self.log.push(format!("import sheet {index} again"));
-            self.desk.import(self.earlier_sheets[index].clone());
-            // Without the roster itself, nothing says which export has the right ID.
-            if self.earlier_sheets[index].1.contains(files::WRONG_ID) {
-                self.course.confused.insert(MISLISTED);
-            }
+            self.import_again(index);
+        }
+    }
+
+    pub(super) fn continue_with_export(&mut self) {
+        self.log.push("continue with an export alone".into());
+        let sheet = self.desk.export();
+        self.desk = self.desk.with_only(&sheet);
+        self.earlier_sheets.push(sheet.file());
+        self.leave_downloads_behind();
+    }
+
+    pub(super) fn import_again(&mut self, index: usize) {
+        self.log.push(format!("import sheet {index} again"));
+        self.desk.import(self.earlier_sheets[index].clone());
+        // Without the roster itself, nothing says which export has the right ID.
+        if self.earlier_sheets[index].1.contains(files::WRONG_ID) {
+            self.course.confused.insert(MISLISTED);
         }
     }
 
@@ -296,8 +368,7 @@ impl Sequence {
     }
 
     /// Makes the same decisions in the page and in a spreadsheet, and continues with either.
-    fn decide(&mut self) -> Checked {
-        let mut round = self.decisions();
+    pub(super) fn decide(&mut self, mut round: Vec<Decision>, uses_sheet: bool) -> Checked {
         let (mut in_page, mut in_sheet) = (self.desk.clone(), self.desk.clone());
         let mut book = in_page.open();
         let before = snapshot(&book)?;
@@ -334,12 +405,12 @@ impl Sequence {
         undone.remove_last_sheet();
         ensure_same("8", &before, &snapshot(&undone.open())?)?;
 
-        if self.dice.below(2) == 0 {
-            self.desk = in_page;
-        } else {
+        if uses_sheet {
             self.log.push("(in a sheet)".into());
             self.desk = in_sheet;
             self.earlier_sheets.push(sheet.file());
+        } else {
+            self.desk = in_page;
         }
         Ok(())
     }
@@ -351,7 +422,7 @@ impl Sequence {
         let is_unambiguous =
             expected.result == self.course.without_reworded_scores(*student).result;
         if let Some((sum, _)) = expected.result
-            && !expected.is_open
+            && expected.reviews.is_empty()
             && is_unambiguous
             && !self.course.has_override(*student)
             && self.dice.below(2) == 0

@@ -55,7 +55,7 @@ pub(crate) async fn open_file(file: &File, language: Language) -> Result<OpenedF
         Archive::Files(files) => files,
     };
 
-    let paths = Vec::from_iter(files.iter().map(|(path, _)| &**path));
+    let paths = Vec::from_iter(files.iter().map(|(path, _)| path.clone()));
     let paths = decode_paths(&paths).await.map_err(|error| error.render(language))?;
     let mut contents = Vec::new();
     for (path, (_, bytes)) in paths.into_iter().zip(files) {

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use gloo::events::EventListener;
-use quorate_assignment::{DecodedText, decode_names, decode_text, decode_utf8};
+use quorate_assignment::{DecodedText, RawName, decode_names, decode_text, decode_utf8};
 use quorate_core::{Text, text};
 use quorate_scenario::limits::SCRIPT_BYTES_MAX;
 use web_sys::File;
@@ -24,7 +24,7 @@ thread_local! {
 
 struct Decoders {
     text: fn(&[u8]) -> Option<DecodedText>,
-    names: fn(&[&[u8]]) -> Vec<String>,
+    names: fn(&[RawName]) -> Vec<String>,
 }
 
 /// Loads the character tables. They have their own chunk, because most files are UTF-8.
@@ -57,8 +57,8 @@ pub(crate) async fn decode(bytes: &[u8], name: &str) -> Result<Option<String>, T
 }
 
 /// Decodes the paths in an archive.
-pub(crate) async fn decode_paths(paths: &[&[u8]]) -> Result<Vec<String>, Text> {
-    match paths.iter().map(|path| str::from_utf8(path).map(str::to_owned)).collect() {
+pub(crate) async fn decode_paths(paths: &[RawName]) -> Result<Vec<String>, Text> {
+    match paths.iter().map(|path| str::from_utf8(&path.bytes).map(str::to_owned)).collect() {
         Ok(paths) => Ok(paths),
         Err(_) => Ok((decoders().await?.names)(paths)),
     }

@@ -116,6 +116,13 @@ pub(super) struct Options {
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "lms",
         help = tr!(language(), "An earlier output of --lms. Repeat it for each, oldest first"))]
     exported: Vec<String>,
+    #[arg(long, requires = "lms", conflicts_with = "exported",
+        help = tr!(language(), "Confirm that these grades have never been exported to this LMS"))]
+    first_export: bool,
+    #[arg(long, value_name = "NUMBER", requires = "lms",
+        value_parser = one_of([("1", 0_usize), ("2", 1)]),
+        help = tr!(language(), "The file to print if an export for Moodle needs two"))]
+    part: Option<usize>,
     #[arg(long, value_name = "STUDENT", requires = "lms",
         help = tr!(language(), "Export a held grade anyway (an ID, a name, or all)"))]
     overwrite: Vec<String>,
@@ -184,7 +191,7 @@ pub(super) fn grade(
     if let ([input @ Input { role: InputRole::Selected, .. }], false) =
         (&inputs[..], needs_gradebook)
     {
-        return links::grade(input, reference, options, globals, out);
+        return links::grade(input, reference.as_ref(), options, globals, out);
     }
     let exercise = reference.ok_or_else(needs_answer_key)?;
     let published = quorate_assignment::Assignment::standalone(&exercise).publish(&CATALOG);

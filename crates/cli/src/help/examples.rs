@@ -121,7 +121,7 @@ const EXAMPLES: &[(&str, &str, &Phrase<0>)] = &[
     ),
     (
         "grade",
-        "grade class.xlsx --assignment homework.toml --lms canvas > grades.csv",
+        "grade class.xlsx --assignment homework.toml --lms canvas --first-export > grades.csv",
         phrase!("Grade an assignment and save the grades for Canvas"),
     ),
     (

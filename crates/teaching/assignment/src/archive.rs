@@ -6,6 +6,7 @@ use quorate_core::{Phrase, phrase, tr};
 
 use zip::ZipArchive;
 
+use crate::encoding::RawName;
 use crate::error::{Error, Result};
 use crate::gradebook::FileContent;
 use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_ENTRIES_MAX, ARCHIVE_ENTRY_BYTES_MAX};
@@ -19,6 +20,8 @@ const SYSTEM_NAMES: [&str; 6] =
     ["__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini", ".directory", ".git"];
 /// Those of macOS's resource forks and of LibreOffice's lock files.
 const SYSTEM_PREFIXES: [&str; 2] = ["._", ".~lock."];
+/// The flag of an entry whose name is UTF-8.
+const UTF8_FLAG: u16 = 1 << 11;
 /// Starts each entry of the central directory.
 const ENTRY_SIGNATURE: &[u8] = b"PK\x01\x02";
 
@@ -27,9 +30,8 @@ const ENTRY_SIGNATURE: &[u8] = b"PK\x01\x02";
 pub enum Archive {
     /// The worksheets of an .xlsx workbook.
     Workbook(FileContent),
-    /// The path and content of each file but the [system files](is_system_file), in path order. A
-    /// path may be in any encoding.
-    Files(Vec<(Vec<u8>, Result<Vec<u8>>)>),
+    /// The path and content of each file but the [system files](is_system_file), in path order.
+    Files(Vec<(RawName, Result<Vec<u8>>)>),
 }
 
 /// True for the files that operating systems and tools are known to add to a folder or archive. Any
@@ -73,6 +75,7 @@ pub fn read_archive(bytes: &[u8]) -> Result<Archive> {
             Ok(path) => path.replace('\\', "/").into_bytes(),
             Err(_) => entry.name_raw().to_vec(),
         };
+        let is_utf8 = entry.flags().as_u16() & UTF8_FLAG != 0;
         drop(entry);
         if path.ends_with(b"/") || is_system_file(&String::from_utf8_lossy(&path)) {
             continue;
@@ -93,7 +96,7 @@ pub fn read_archive(bytes: &[u8]) -> Result<Archive> {
             0..=ARCHIVE_ENTRY_BYTES_MAX => Ok(content),
             _ => Err(too_large(ARCHIVE_ENTRY_BYTES_MAX)),
         };
-        files.push((path, content));
+        files.push((RawName { bytes: path, is_utf8 }, content));
     }
     files.sort_by(|left, right| left.0.cmp(&right.0));
     Ok(Archive::Files(files))

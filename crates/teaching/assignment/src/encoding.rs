@@ -58,14 +58,25 @@ pub fn decode_text(bytes: &[u8]) -> Option<DecodedText> {
     DecodedText::new(&text, (encoding != UTF_8).then_some(encoding.name())).filter(|_| !has_errors)
 }
 
-/// Decodes the names of files. One name is too short for a guess, so they are guessed together.
+/// The path of a file, in any encoding.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct RawName {
+    /// The path.
+    pub bytes: Vec<u8>,
+    /// True if the path is known to be UTF-8.
+    pub is_utf8: bool,
+}
+
+/// Decodes the names of files. One name is too short for a guess, and may be valid UTF-8 by
+/// accident, so all names in an unknown encoding get the same one.
 #[must_use]
-pub fn decode_names(names: &[&[u8]]) -> Vec<String> {
-    let others = names.iter().copied().filter(|name| str::from_utf8(name).is_err());
-    let encoding = guess(&Vec::from_iter(others).join(&b'\n'));
-    let decode = |name: &&[u8]| match str::from_utf8(name) {
-        Ok(name) => name.to_owned(),
-        Err(_) => encoding.decode_without_bom_handling(name).0.into_owned(),
+pub fn decode_names(names: &[RawName]) -> Vec<String> {
+    let others = names.iter().filter(|name| !name.is_utf8).map(|name| &*name.bytes);
+    let others = Vec::from_iter(others).join(&b'\n');
+    let guessed = if str::from_utf8(&others).is_ok() { UTF_8 } else { guess(&others) };
+    let decode = |name: &RawName| {
+        let encoding = if name.is_utf8 { UTF_8 } else { guessed };
+        encoding.decode_without_bom_handling(&name.bytes).0.into_owned()
     };
     names.iter().map(decode).collect()
 }

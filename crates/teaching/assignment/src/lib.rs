@@ -43,15 +43,15 @@ pub use ancestry::Salt;
 pub use archive::{Archive, is_system_file, read_archive};
 pub use assignment::{Assignment, Content, Item, Mode};
 pub use catalog::{BuiltinLesson, Catalog, LabStep, builtin_name};
-pub use encoding::{DecodedText, decode_names, decode_text, decode_utf8, encoding_note};
+pub use encoding::{DecodedText, RawName, decode_names, decode_text, decode_utf8, encoding_note};
 pub use error::Error;
 pub use gradebook::{
     BackupDifferences, Change, ChangeLine, ChangedField, Column, CsvFormat, Decision,
     DecisionChange, Decisions, EditOutcome, ExportPlan, ExportPreview, FileContent, Flag, FlagKind,
     Gradebook, Group, GroupKind, HeldGrade, HoldReason, Input, InputRole, LabJob, LabResult,
     LinkReport, LinkResult, Lms, Mark, MarkStatus, OtherMaximum, Outcome, Row, RowStatus, Ruling,
-    Scaling, Spreadsheet, Tally, Transfer, change_spreadsheets, merge_backup, record_decisions,
-    start_export_log, transfers, without_spare_histories,
+    Scaling, Spreadsheet, Tally, Transfer, Visit, change_spreadsheets, merge_backup,
+    record_decisions, start_export_log, transfers, without_spare_histories,
 };
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};
@@ -60,6 +60,7 @@ pub use student_copy::{Activity, StudentCopy, Task, TaskQuestion, TaskStatus};
 pub use submission::{Answer, Progress, Solution, Submission};
 pub use table::{Table, TableRow, TableWarning, escape_formulas};
 pub use token::Document;
+pub use upgrade::open::Opened;
 pub use variant::{Variant, VariantPool, VariantSearch, VariantSummary};
 pub use workbook::{is_workbook, read_workbook};
 

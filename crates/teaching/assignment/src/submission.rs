@@ -16,9 +16,8 @@ use crate::is_default;
 use crate::limits::{CHOICES_MAX, ITEMS_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use crate::outline::{ItemOutline, MappedAnswer, map_answers};
 use crate::question::{Response, to_half_width};
-use crate::student_copy::{StudentCopy, check_item_count, digest};
+use crate::student_copy::{StudentCopy, digest};
 use crate::token::Document;
-use crate::upgrade::work::add_missing_outline;
 
 /// The maximum number of answers in a submission. It exceeds [`ITEMS_MAX`], because a submission
 /// retains its answers to deleted items.
@@ -339,7 +338,7 @@ impl Solution {
     /// Fails if the solution was recorded for another variant, or if an action is invalid.
     pub fn actions(&self, exercise: &Exercise) -> Result<Vec<ScheduledAction>> {
         let actions = self.parse(exercise.setup())?;
-        if self.start != start_digest(exercise)
+        if !self.starts_like(exercise)
             || actions.first().is_some_and(|first| first.at.tick < exercise.start)
         {
             return Err(Error::new(phrase!(
@@ -347,6 +346,11 @@ impl Solution {
             )));
         }
         Ok(actions)
+    }
+
+    /// False if the solution was recorded for another variant or version.
+    pub(crate) fn starts_like(&self, exercise: &Exercise) -> bool {
+        self.start == start_digest(exercise)
     }
 
     pub(crate) fn parse(&self, setup: &Setup) -> Result<Vec<ScheduledAction>> {
@@ -423,16 +427,6 @@ impl Progress {
         self.replaced_revisions.contains(&copy.revision())
     }
 
-    /// Parses the output of [`Self::write`].
-    ///
-    /// # Errors
-    /// Fails if the text is corrupted.
-    pub fn read(text: &str) -> Result<Self> {
-        let progress: Self = Document::Progress.decode(text)?;
-        check_item_count(progress.copy.len())?;
-        Ok(progress)
-    }
-
     /// Serializes the progress for browser storage or a file.
     #[must_use]
     pub fn write(&self) -> String {
@@ -441,7 +435,6 @@ impl Progress {
 
     /// Records that the student creates a submission at `now`, in milliseconds since 1970.
     pub fn prepare_submission(&mut self, now: u64) {
-        add_missing_outline(self);
         self.history.has_other_submitter = self.has_changed_student();
         // Keep the attempts in order even if the clock was set back.
         let earliest = self.submission.created.map_or(0, |previous| previous.saturating_add(1));
@@ -452,7 +445,6 @@ impl Progress {
     /// Switches to another version of the assignment. Answers follow their questions and choices.
     /// Answers to deleted or changed items are kept, in case the items return.
     pub fn update(&mut self, copy: StudentCopy) {
-        add_missing_outline(self);
         self.replaced_revisions.insert(self.copy.revision());
         self.replaced_revisions.remove(&copy.revision());
         let old = &mut self.submission;

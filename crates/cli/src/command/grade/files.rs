@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use quorate_assignment::{
-    Archive, FileContent, Input, InputRole, decode_names, is_system_file, is_workbook,
+    Archive, FileContent, Input, InputRole, RawName, decode_names, is_system_file, is_workbook,
     read_archive, read_workbook,
 };
 use quorate_core::tr;
@@ -46,7 +46,10 @@ fn add_directory(directory: &Path, inputs: &mut Vec<Input>) -> Result<(), CliErr
     list_files(directory.to_owned(), DEPTH_MAX, &mut paths);
     // Only the names below the directory can be in another encoding.
     let names = paths.iter().map(|path| path.strip_prefix(directory).unwrap_or(path));
-    let names = Vec::from_iter(names.map(|path| path.as_os_str().as_encoded_bytes()));
+    let names = Vec::from_iter(names.map(|path| RawName {
+        bytes: path.as_os_str().as_encoded_bytes().to_vec(),
+        is_utf8: path.to_str().is_some(),
+    }));
     for (path, name) in paths.iter().zip(decode_names(&names)) {
         let name = directory.join(name).to_string_lossy().into_owned();
         let content = content(&input::bytes_at(path, &name)?, &name);
@@ -70,7 +73,7 @@ fn add_file(argument: &str, inputs: &mut Vec<Input>) -> Result<(), CliError> {
         Some(Err(error)) => unreadable(error),
         Some(Ok(Archive::Workbook(content))) => content,
         Some(Ok(Archive::Files(files))) => {
-            let paths = decode_names(&Vec::from_iter(files.iter().map(|(path, _)| &**path)));
+            let paths = decode_names(&Vec::from_iter(files.iter().map(|(path, _)| path.clone())));
             for (path, (_, bytes)) in paths.iter().zip(files) {
                 let name = format!("{name}/{path}");
                 let content = bytes.map_or_else(unreadable, |bytes| text(&bytes, &name));

@@ -1,8 +1,9 @@
 //! `quorate grade --assignment`: prints the gradebook of an assignment.
 
 use quorate_assignment::{
-    ChangeLine, CsvFormat, Decision, EditOutcome, ExportPreview, FlagKind, Gradebook, Input,
-    LabResult, Lms, Mark, MarkStatus, Points, PublishedAssignment, Row, RowStatus, Tally,
+    ChangeLine, CsvFormat, Decision, Decisions, EditOutcome, ExportPreview, FlagKind, Gradebook,
+    HeldGrade, Input, LabResult, Mark, MarkStatus, Points, PublishedAssignment, Row, RowStatus,
+    Tally,
 };
 use quorate_core::{Language, phrase, tr};
 use quorate_guided_labs::{Depth, Step, TestPlan, TestReport, TestStatus};
@@ -72,7 +73,7 @@ pub(super) fn grade(
     globals: &GlobalOptions,
     out: &mut Out,
 ) -> Result<Status, CliError> {
-    let times = Vec::from_iter(inputs.iter().map(|input| lms::modified(&input.name)));
+    let times = lms::InputTimes::read(&inputs);
     let mut gradebook = Gradebook::new(published, inputs, &CATALOG, globals.language)
         .map_err(|error| CliError::new(error.render(globals.language)))?;
     if let Some(error) = gradebook.import_error() {
@@ -84,6 +85,9 @@ pub(super) fn grade(
             "the input contains no students or submissions"
         )));
     }
+    times.set_time(&mut gradebook);
+    gradebook.restore(Decisions::new());
+    lms::require_history(&mut gradebook, options)?;
     groups::decide(&mut gradebook, options)?;
     interrupt::install_handler();
     let mut progress =
@@ -97,7 +101,9 @@ pub(super) fn grade(
         // A partial gradebook would show zeros for the students who have not been graded yet.
         return Ok(Status::Interrupted);
     }
-    let export = options.lms.map(|name| lms::export(&mut gradebook, name, &times, options));
+    // The lab tests can take longer than a download stays fresh.
+    times.set_time(&mut gradebook);
+    let export = options.lms.map(|name| lms::export(&mut gradebook, name.into(), &times, options));
     let export = export.transpose()?;
     let tally = globals.render(Tally::of(gradebook.rows()).text());
     let status = if gradebook.rows().iter().any(Row::is_rejected) {
@@ -110,8 +116,9 @@ pub(super) fn grade(
     } else if options.csv || export.is_some() {
         gradebook.notes().iter().for_each(|text| note(text));
         edit_report(&gradebook, globals).iter().for_each(|text| note(text));
-        warnings(&gradebook).iter().for_each(|text| warning(text));
-        export.iter().for_each(|(_, preview)| lms::report(preview));
+        let held = export.as_ref().map_or(&[][..], |(_, preview)| &preview.held);
+        warnings(&gradebook, held).iter().for_each(|text| warning(text));
+        export.iter().for_each(|(_, preview)| lms::report(&gradebook, preview));
         note(&tally);
         note(&summary(&gradebook, globals));
         out.text(&export.map_or_else(|| gradebook.to_csv(CsvFormat::Full), |(csv, _)| csv));
@@ -182,7 +189,7 @@ fn lab_result(step: Step, report: &TestReport, language: Language) -> LabResult 
 }
 
 /// Returns every message that can affect a grade. The rows that need review come last.
-fn warnings(gradebook: &Gradebook) -> Vec<String> {
+fn warnings(gradebook: &Gradebook, held: &[HeldGrade]) -> Vec<String> {
     let mut rows: Vec<&Row> = gradebook.rows().iter().collect();
     rows.sort_by_key(|row| row.needs_review());
     let notes = rows.into_iter().flat_map(|row| {
@@ -204,7 +211,7 @@ fn warnings(gradebook: &Gradebook) -> Vec<String> {
     });
     notes
         .chain(gradebook.unused_edits())
-        .chain(groups::describe(gradebook))
+        .chain(groups::describe(gradebook, held))
         .chain(gradebook.export_warnings())
         .chain(help)
         .collect()
@@ -272,7 +279,7 @@ fn report(gradebook: &Gradebook) -> GradebookReport<'_> {
         notes: [gradebook.notes(), &gradebook.unused_edits()].concat(),
         submissions: Tally::of(gradebook.rows()),
         warnings: gradebook.export_warnings(),
-        export: gradebook.plan_export(Lms::Moodle).preview(),
+        export: gradebook.plan_export(gradebook.likely_lms()).preview(),
         edits: gradebook.edited_cells(),
     }
 }
@@ -313,10 +320,10 @@ fn print(gradebook: &Gradebook, globals: &GlobalOptions, out: &mut Out) {
             );
         }
     }
-    warnings(gradebook).iter().for_each(|text| out.paragraph(style::WARNING, text));
+    warnings(gradebook, &[]).iter().for_each(|text| out.paragraph(style::WARNING, text));
 
     // Without a download, there is nothing to compare with.
-    let preview = gradebook.plan_export(Lms::Moodle).preview();
+    let preview = gradebook.plan_export(gradebook.likely_lms()).preview();
     if let Some(error) = &preview.error {
         out.paragraph(style::WARNING, error);
     } else if preview.compared {

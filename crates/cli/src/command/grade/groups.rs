@@ -1,6 +1,6 @@
 //! The options of `quorate grade` that decide about many students at once.
 
-use quorate_assignment::{Gradebook, Group, GroupKind};
+use quorate_assignment::{Gradebook, Group, GroupKind, HeldGrade};
 use quorate_core::tr;
 
 use super::Options;
@@ -51,8 +51,14 @@ pub(super) fn decide(gradebook: &mut Gradebook, options: &Options) -> Result<(),
 }
 
 /// Lists the students without a submission, and names the option for each open decision.
-pub(super) fn describe(gradebook: &Gradebook) -> impl Iterator<Item = String> {
-    gradebook.groups().into_iter().filter_map(|group| {
+/// An export reports its `held` zeros itself.
+pub(super) fn describe(gradebook: &Gradebook, held: &[HeldGrade]) -> impl Iterator<Item = String> {
+    gradebook.groups().into_iter().filter_map(move |mut group| {
+        if group.kind == GroupKind::GiveZero {
+            let is_held = |row| held.iter().any(|held| held.row == row && !held.is_overwritten);
+            group.members.retain(|(row, _)| !is_held(*row));
+            group.members.first()?;
+        }
         let students = list(gradebook, &group);
         Some(match (&group.kind, group.is_decided) {
             (GroupKind::GiveZero, true) => tr!(

@@ -82,7 +82,7 @@ impl<'a> Row<'a> {
 /// Reports the result of each link to a standalone exercise, without grouping links by student.
 pub(super) fn grade(
     input: &Input,
-    reference: Option<Assignment>,
+    reference: Option<&Assignment>,
     options: &Options,
     globals: &GlobalOptions,
     out: &mut Out,
@@ -91,13 +91,6 @@ pub(super) fn grade(
     let mut report = LinkReport::new(&input.content, reference, &CATALOG, language);
     require_links(report.rows(), &input.name)?;
     report.warnings.iter().for_each(|text| warning(text));
-    if report.trusts_links() {
-        note(tr!(
-            language,
-            "each submission was graded against the goal in its own link; pass --exercise LINK to \
-             detect goals that students have changed"
-        ));
-    }
     interrupt::install_handler();
     let mut progress =
         Progress::new(globals, phrase!("submissions"), Some(report.rows().len() as u64));

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::time::SystemTime;
+use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::ValueEnum;
 use quorate_assignment::{
-    ExportPreview, FileContent, Gradebook, HeldGrade, Input, InputRole, Lms, Scaling,
+    ExportPreview, FileContent, Gradebook, HeldGrade, HoldReason, Input, InputRole, Lms, Scaling,
+    Visit,
 };
 use quorate_core::tr;
 
@@ -31,23 +32,81 @@ pub(super) enum ScalingName {
     Keep,
 }
 
-/// Returns when a file, or the archive that contains it, was last written. Standard input has no
-/// such time.
-pub(super) fn modified(path: &str) -> Option<SystemTime> {
-    Path::new(path).ancestors().find_map(|path| path.metadata().ok())?.modified().ok()
+impl From<LmsName> for Lms {
+    fn from(name: LmsName) -> Self {
+        match name {
+            LmsName::Moodle => Self::Moodle,
+            LmsName::Canvas => Self::Canvas,
+        }
+    }
 }
 
-/// Returns the file and its preview. `times` says when each input was [`modified`].
+/// Returns when a file, or the archive that contains it, was last written.
+fn modified(path: &str) -> Option<SystemTime> {
+    let file = Path::new(path).ancestors().find_map(|path| path.metadata().ok());
+    // Only standard input has no path. A file that is redirected to it keeps its time.
+    file.or_else(|| Path::new("/dev/stdin").metadata().ok())?.modified().ok()
+}
+
+fn milliseconds(time: SystemTime) -> u64 {
+    time.duration_since(UNIX_EPOCH).unwrap_or_default().as_millis() as u64
+}
+
+#[allow(clippy::disallowed_methods, reason = "the CLI never runs in a browser")]
+fn now() -> u64 {
+    milliseconds(SystemTime::now())
+}
+
+/// When each input was written.
+pub(super) struct InputTimes {
+    times: Vec<Option<SystemTime>>,
+    visit: Visit,
+}
+
+impl InputTimes {
+    pub(super) fn read(inputs: &[Input]) -> Self {
+        let times = Vec::from_iter(inputs.iter().map(|input| modified(&input.name)));
+        let mut visit = Visit::default();
+        for (input, time) in inputs.iter().zip(&times) {
+            visit.add(input, time.map_or(0, milliseconds), now());
+        }
+        Self { times, visit }
+    }
+
+    pub(super) fn set_time(&self, gradebook: &mut Gradebook) {
+        gradebook.set_time(&self.visit, now());
+    }
+}
+
+/// The CLI stores nothing, so the caller must say what has been exported.
+pub(super) fn require_history(
+    gradebook: &mut Gradebook,
+    options: &Options,
+) -> Result<(), CliError> {
+    let Some(name) = options.lms else { return Ok(()) };
+    let plan = gradebook.plan_export(name.into());
+    if plan.follows_export() || !options.exported.is_empty() {
+        return Ok(());
+    }
+    if !options.first_export {
+        let error = tr!(language(), "cannot tell whether these grades have been exported before");
+        return Err(CliError::new(error).at("--lms").help(tr!(
+            language(),
+            "pass each earlier export with --exported, or a spreadsheet that records one with \
+             --scores; if there is none, add --first-export"
+        )));
+    }
+    gradebook.restore(plan.dismiss_doubt());
+    Ok(())
+}
+
+/// Returns the file and the preview of the whole export.
 pub(super) fn export(
     gradebook: &mut Gradebook,
-    name: LmsName,
-    times: &[Option<SystemTime>],
+    lms: Lms,
+    InputTimes { times, .. }: &InputTimes,
     options: &Options,
 ) -> Result<(String, ExportPreview), CliError> {
-    let lms = match name {
-        LmsName::Moodle => Lms::Moodle,
-        LmsName::Canvas => Lms::Canvas,
-    };
     for path in &options.exported {
         let (name, text) = input::file(path)?;
         let file = Input::new(&name, FileContent::Text(text), InputRole::Selected);
@@ -60,11 +119,12 @@ pub(super) fn export(
             ))
         })?;
     }
-    if matches!(options.other_maximum, Some(ScalingName::Scale)) && !gradebook.knows_lms_maximum() {
+    let plan = gradebook.plan_export(lms);
+    if matches!(options.other_maximum, Some(ScalingName::Scale)) && !plan.knows_maximum() {
         let error = tr!(language(), "cannot scale the grades: no input has the LMS's maximum");
         return Err(CliError::new(error).help(tr!(language(), "add a fresh download from the LMS")));
     }
-    if let Some((maximum, choice)) = gradebook.other_maximum().zip(options.other_maximum) {
+    if let Some((maximum, choice)) = plan.other_maximum().zip(options.other_maximum) {
         gradebook.restore(maximum.choose(match choice {
             ScalingName::Scale => Scaling::Scale,
             ScalingName::Keep => Scaling::Keep,
@@ -74,14 +134,25 @@ pub(super) fn export(
 
     let plan = gradebook.plan_export(lms);
     let ExportPreview { held, error, .. } = plan.preview();
-    match (error.map(CliError::new), gradebook.other_maximum()) {
+    match (error.map(CliError::new), plan.other_maximum()) {
         (Some(error), Some(maximum)) if maximum.scaling.is_none() => {
             Err(error.help(tr!(language(), "add --other-maximum scale, or --other-maximum keep")))
         }
         (Some(error), _) => Err(error),
         (None, _) => {
             let plan = plan.overwriting(&chosen(&held, &options.overwrite)?);
-            Ok((plan.to_csv(), plan.preview()))
+            if plan.file_count() > 1 && options.part.is_none() {
+                let error = tr!(
+                    language(),
+                    "this export needs two files, because a blank cell would erase the comments \
+                     that some students must keep"
+                );
+                return Err(CliError::new(error).help(tr!(
+                    language(),
+                    "run the command with --part 1 and with --part 2, and upload both files"
+                )));
+            }
+            Ok((plan.file(options.part.unwrap_or_default()), plan.preview()))
         }
     }
 }
@@ -122,17 +193,37 @@ pub(super) fn differences(preview: &ExportPreview) -> Vec<String> {
 }
 
 /// Prints the preview on standard error, with the options that settle what is open.
-pub(super) fn report(preview: &ExportPreview) {
-    differences(preview).iter().for_each(|text| warning(text));
-    if preview.held.iter().any(|held| !held.is_overwritten) {
-        warning(tr!(
+pub(super) fn report(gradebook: &Gradebook, preview: &ExportPreview) {
+    let mut preview = preview.clone();
+    let counts = preview.text();
+    // One warning covers the zeros that nothing but missing work has caused.
+    let is_zero = |held: &mut HeldGrade| {
+        let is_open = held.reason == HoldReason::Unseen && !held.is_overwritten;
+        is_open && held.exported.is_none() && gradebook.rows()[held.row].is_absent()
+    };
+    let zeros = preview.held.extract_if(.., is_zero);
+    let zeros =
+        Vec::from_iter(zeros.map(|held| format!("{} {}", held.name, held.id).trim().to_owned()));
+    if !zeros.is_empty() {
+        warning(&tr!(
             language(),
-            "The export omits held grades. Pass a fresh download, and your earlier exports with \
-             --exported. To export a held grade anyway, add --overwrite STUDENT, or \
-             --overwrite all."
+            "No submission, but the export omits the 0, because no fresh download shows that the \
+             LMS has no grade: {students}. Add a fresh download, or name each student in \
+             --overwrite.",
+            students = zeros.join(tr!(language(), "; "))
         ));
     }
-    note(&preview.text().render(language()));
+
+    differences(&preview).iter().chain(&preview.doubt).for_each(|text| warning(text));
+    if preview.held_count() > 0 {
+        warning(tr!(
+            language(),
+            "The export omits held grades. Pass a download that is less than an hour old, and your \
+             earlier exports with --exported. To export a held grade anyway, add --overwrite \
+             STUDENT, or --overwrite all."
+        ));
+    }
+    note(&counts.render(language()));
     preview.notes.iter().for_each(|text| note(text));
     if preview.rows > 0 {
         note(tr!(language(), "Keep this file, and pass it to --exported in every later export."));
@@ -148,6 +239,5 @@ mod tests {
         let archive = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/course/submissions.zip");
         let time = modified(archive).expect("the fixture");
         assert_eq!(modified(&format!("{archive}/course/grades.csv")), Some(time));
-        assert_eq!(modified("standard input"), None);
     }
 }

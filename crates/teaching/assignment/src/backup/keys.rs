@@ -1,7 +1,7 @@
 //! The keys of the documents, which are the same in browser storage and in a backup. Those that
 //! end with a colon are prefixes.
 
-pub use crate::upgrade::{OLD_DECISIONS, OLD_SCORES};
+pub use crate::upgrade::{DECISIONS, OLD_DECISIONS, OLD_SCORES};
 
 /// The draft numbers, separated by spaces, most recently edited first. A backup omits them.
 pub const DRAFT_INDEX: &str = "quorate-drafts-v1";
@@ -42,8 +42,6 @@ pub const GRADED: &str = "quorate-gradebook-assignment";
 pub const PREVIOUS: &str = "quorate-gradebook-assignment-previous";
 /// An assignment definition that is not open. Earlier releases accept this key in a backup.
 pub const SHELVED: &str = "quorate-assignment-draft:";
-/// A teacher's grading decisions.
-pub const DECISIONS: &str = "quorate-decisions-v2:";
 /// The submissions, rosters and spreadsheets in a gradebook.
 pub const SOURCES: &str = "quorate-submissions-v1:";
 /// A [`Parcel`](crate::owners::Parcel) for a student.

@@ -280,6 +280,7 @@ impl Merger<'_> {
             &mut merged,
         );
         if merged != local {
+            crate::gradebook::doubt_exports(&mut merged);
             self.documents.insert(key.into(), versions::write_decisions(&merged));
         }
         Some(())

@@ -15,8 +15,8 @@
 //! The layers are [`model`], [`store`], [`read`], [`grade`] and [`sheet`], and each imports only
 //! those before it. This file connects them with each other and with [`upgrade`].
 //!
-//! A standalone exercise is an assignment with one item. A [`LinkReport`] lists its scores by link
-//! rather than by student, so it skips stages 3 and 4.
+//! A standalone exercise is an assignment with one item. A [`LinkReport`] has a gradebook for each
+//! exercise, and lists their rows by link.
 
 pub(crate) mod grade;
 mod link_report;
@@ -40,13 +40,17 @@ use grade::score::Scorer;
 pub use link_report::{LinkReport, LinkResult, Outcome};
 pub use model::decisions::{Column, Decision, Decisions, Ruling};
 pub use model::edit::EditOutcome;
-pub use model::exports::{Lms, Scaling, start_export_log};
+use model::entry::EntryTable;
+use model::exports::EXPORT_LOG;
+pub(crate) use model::exports::doubt_exports;
+pub use model::exports::{Lms, OtherMaximum, Scaling, start_export_log};
 pub use model::row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
 use read::extraction::{ExportReader, Extraction};
 pub use read::input::{FileContent, Input, InputRole};
 use read::links::LinkReader;
 pub use read::unassigned::{Transfer, transfers};
-pub use sheet::plan::{ExportPlan, HoldReason, OtherMaximum};
+pub use read::visit::Visit;
+pub use sheet::plan::{ExportPlan, HoldReason};
 pub use sheet::preview::{Change, ChangedField, ExportPreview, HeldGrade};
 use sheet::provenance::GradedAssignment;
 pub use sheet::report::ChangeLine;
@@ -63,7 +67,7 @@ pub enum CsvFormat {
     /// All rows, with their input columns, scores, notes and answers. This format can be
     /// reimported.
     Full,
-    /// The default plan for [`Lms::Moodle`].
+    /// The first file of the default plan for [`Lms::Moodle`].
     Moodle,
     /// The default plan for [`Lms::Canvas`].
     Canvas,
@@ -75,8 +79,8 @@ impl Gradebook {
     pub fn to_csv(&self, format: CsvFormat) -> String {
         match format {
             CsvFormat::Full => self.full_csv(),
-            CsvFormat::Moodle => self.plan_export(Lms::Moodle).to_csv(),
-            CsvFormat::Canvas => self.plan_export(Lms::Canvas).to_csv(),
+            CsvFormat::Moodle => self.plan_export(Lms::Moodle).file(0),
+            CsvFormat::Canvas => self.plan_export(Lms::Canvas).file(0),
         }
     }
 
@@ -103,13 +107,16 @@ impl Gradebook {
             }
         };
         let links = LinkReader { published, catalog, language, total_bytes: 0 };
+        let Extraction { columns, entries, notes, .. } =
+            Extraction::read(&inputs, links, read_export);
         let mut gradebook = Self::with_entries(
-            Extraction::read(&inputs, links, read_export),
+            EntryTable { titles: columns, entries, ..EntryTable::default() },
             published.with_key().tasks("", catalog, language)?,
             Scorer::new(published, catalog, language),
             language,
         );
 
+        gradebook.notes = notes;
         let copy = published.student_copy();
         let exercise = published.standalone.as_ref();
         let graded = GradedAssignment { id: &copy.id, title: &copy.title, exercise, catalog };
@@ -141,16 +148,18 @@ impl Gradebook {
         imports.edits.insert(index, (file.label, file.applied.edits));
     }
 
-    /// Updates saved decisions with those in the imported files, and [restores](Self::restore)
-    /// them. Each is applied only once, so that the teacher can change it afterward.
-    pub fn apply_imported(&mut self, pairs: &mut Decisions, salt: Salt) {
-        let mut saved = SavedDecisions::parse(pairs);
-        self.imports.decisions.apply(&mut saved, salt);
-        *pairs = saved.into_pairs();
-        self.assume_points(pairs);
-        self.decisions.clear();
-        self.restore(pairs.clone());
-        self.settle_converted(pairs);
+    /// Takes note of an earlier export, once all rows are graded. `precedes` says whether the input
+    /// with an index is older than the export.
+    ///
+    /// # Errors
+    /// Fails if the file is not an export for this LMS.
+    pub fn add_export(
+        &mut self,
+        file: &Input,
+        lms: Lms,
+        precedes: impl Fn(usize) -> bool,
+    ) -> std::result::Result<(), String> {
+        self.add_export_with(file, lms, precedes, upgrade::comments::has_only_own_text)
     }
 
     /// Describes each change, and each edited cell of the input with the index `added`.
@@ -190,6 +199,7 @@ pub fn change_spreadsheets(
     let mut saved = SavedDecisions::parse(pairs);
     decisions_in(kept.iter().chain(removed)).apply(&mut saved, salt);
     let before = saved.values.clone();
+    let is_from_elsewhere = added.is_some_and(|added| !has_own_log(added, &saved));
 
     if let Some(removed) = removed {
         upgrade::storage::dispute(&mut saved, &removed.misaligned_decisions, salt);
@@ -198,7 +208,17 @@ pub fn change_spreadsheets(
     saved.change_imports(&changed, &decisions_in(kept.iter().chain(added)), salt);
     let changes = changes_between(&before, &saved.values);
     *pairs = saved.into_pairs();
+    if is_from_elsewhere {
+        doubt_exports(pairs);
+    }
     changes
+}
+
+/// True if the gradebook has had the export log that a spreadsheet carries.
+fn has_own_log(file: &Spreadsheet, saved: &SavedDecisions) -> bool {
+    let logs = file.applied.decisions.versions.get(EXPORT_LOG);
+    let Some((logs, own)) = logs.zip(saved.histories.get(EXPORT_LOG)) else { return false };
+    logs.iter().all(|log| own.has_seen(&log.history))
 }
 
 fn decisions_in<'a>(files: impl Iterator<Item = &'a Spreadsheet>) -> ImportedDecisions {

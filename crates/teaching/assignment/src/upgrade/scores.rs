@@ -1,11 +1,14 @@
 //! Before release 1.0: the scores of free-text answers, by a fingerprint of student, item and text.
 
-use super::{OLD_DECISIONS, OLD_SCORES};
-use crate::backup::Documents;
-use crate::backup::keys::DECISIONS;
+use std::collections::BTreeMap;
+
+use super::{DECISIONS, OLD_DECISIONS, OLD_SCORES};
 use crate::gradebook::grade::book::Gradebook;
 use crate::gradebook::model::decided::Decided;
 use crate::gradebook::model::decisions::{Decision, Decisions};
+
+/// The text of each stored document, by key.
+type Documents = BTreeMap<String, String>;
 
 /// The prefix of an imported score that the gradebook has yet to compare with its decisions.
 const PENDING: &str = "pending ";
@@ -37,14 +40,15 @@ fn fingerprint(text: &str) -> String {
 }
 
 impl Gradebook {
-    /// Applies the old scores to the graded rows, unless the teacher has changed them since, and
+    /// Grades the rows and applies the old scores, unless the teacher has changed them since, and
     /// returns the changes to store. A different score from a backup becomes a conflict, and is
     /// removed from `scores`.
-    pub fn upgrade_scores(&mut self, scores: &mut Decisions) -> Decisions {
+    pub(super) fn upgrade_scores(&mut self, scores: &mut Decisions) -> Decisions {
         let mut changes = Decisions::new();
         if scores.is_empty() {
             return changes;
         }
+        while self.step() {}
         let mut rows = Vec::from_iter(0..self.rows.len());
         rows.sort_by_key(|row| !self.rows[*row].counts_toward_grade());
         for row in rows {

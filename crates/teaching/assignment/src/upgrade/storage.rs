@@ -99,7 +99,7 @@ pub(crate) fn merge(
 impl Gradebook {
     /// Moves the decisions of release 1.10 and earlier from `old` to `pairs`. Those about work that
     /// the inputs lack stay. Store `pairs` first, and `old` only if that succeeds.
-    pub fn upgrade_decisions(&self, old: &mut Decisions, pairs: &mut Decisions, salt: Salt) {
+    pub(super) fn upgrade_decisions(&self, old: &mut Decisions, pairs: &mut Decisions, salt: Salt) {
         let mut remaining = OldDecisions::parse(old);
         if remaining.saved.values.is_empty() {
             return;

@@ -1,12 +1,23 @@
 //! Up to release 1.7: a student's saved work.
 
-use crate::student_copy::digest;
+use crate::error::Result;
+use crate::student_copy::{check_item_count, digest};
 use crate::submission::{Answer, Progress};
+use crate::token::Document;
 
-/// The submission did not record the items that its answers refer to.
-pub(crate) fn add_missing_outline(work: &mut Progress) {
-    if work.submission.outline.is_empty() && work.submission.revision == work.copy.revision() {
-        work.submission.outline = work.copy.outline();
+impl Progress {
+    /// Parses the output of [`Self::write`] in any release.
+    ///
+    /// # Errors
+    /// Fails if the text is corrupted.
+    pub fn read(text: &str) -> Result<Self> {
+        let mut work: Self = Document::Progress.decode(text)?;
+        check_item_count(work.copy.len())?;
+        // The submission did not record the items that its answers refer to.
+        if work.submission.outline.is_empty() && work.submission.revision == work.copy.revision() {
+            work.submission.outline = work.copy.outline();
+        }
+        Ok(work)
     }
 }
 

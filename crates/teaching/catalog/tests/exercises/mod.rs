@@ -38,11 +38,12 @@ fn grades(scripts: &[String], reference: Option<&str>) -> Vec<LinkResult> {
 
 fn report(list: &str, reference: Option<&str>) -> LinkReport {
     let list = FileContent::Text(list.into());
-    LinkReport::new(&list, reference.map(assignment), &CATALOG, English).finish()
+    LinkReport::new(&list, reference.map(assignment).as_ref(), &CATALOG, English).finish()
 }
 
+/// Grades a script against its own goal.
 fn grade(script: &str) -> LinkResult {
-    grades(&[script.to_owned()], None).remove(0)
+    grades(&[script.to_owned()], Some(script)).remove(0)
 }
 
 /// Returns the lines of `attempts.txt` that follow an ID and a marker.
@@ -243,11 +244,13 @@ fn invalid_submissions_report_reason() {
             "{expected}: {reason}"
         );
     }
-    assert!(
-        grade(&weakened_goal_script.replace("Two", "two-leaders")).reason.contains("same title")
-    );
-    let class_grades = grades(&[solved_script.clone(), weakened_goal_script, solved_script], None);
-    assert!(class_grades[1].reason.contains("same title"));
+    // Without the original, nothing shows that a student has changed both the goal and the title.
+    let retitled = weakened_goal_script.replace("Two", "Two.");
+    for grade in grades(&[solved_script.clone(), solved_script.clone(), retitled], None) {
+        assert!(grade.outcome == Outcome::Ungradable && grade.reason.contains("original"));
+    }
+    let class = [solved_script.clone(), weakened_goal_script, solved_script];
+    let class_grades = grades(&class, Some(AUTHORED_EXERCISE));
     assert_eq!((class_grades[2].outcome, class_grades[2].same_as), (Outcome::Solved, Some(1)));
 }
 
@@ -316,7 +319,7 @@ fn names_are_escaped_in_csv() {
     for name in ["=1+1", "+1", "-1", "@A1", "007", "＝1"] {
         let encoded_name = name.replace('+', "_2b");
         let solution = read(&format!("{AUTHORED_EXERCISE}~0 by {encoded_name}~{SOLUTION}"));
-        let sheet = report(&link(&solution), None).to_csv();
+        let sheet = report(&link(&solution), Some(AUTHORED_EXERCISE)).to_csv();
         assert!(sheet.contains(&format!("\n1,\"'{name}\",\"Two\",\"Solved\"")), "{sheet}");
     }
 }

@@ -4,16 +4,17 @@ use std::cell::{Cell, Ref, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use quorate_assignment::backup::keys::{DECISIONS, OLD_DECISIONS, OLD_SCORES};
+use quorate_assignment::backup::keys::DECISIONS;
 use quorate_assignment::{
-    Decision, Decisions, Error, Gradebook, LabJob, LabResult, PublishedAssignment, merge_backup,
-    record_decisions, start_export_log,
+    Decision, Decisions, Error, Gradebook, LabJob, LabResult, Opened, PublishedAssignment,
+    merge_backup, record_decisions, start_export_log,
 };
 use quorate_core::Language;
 use yew::platform::spawn_local;
 use yew::{hook, use_effect_with, use_state};
 
 use super::inputs::{Sources, storage_key, to_input};
+use super::visit;
 use crate::lab_passes::tests_version;
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::needs::builtin_content;
@@ -27,13 +28,12 @@ type Pairs = Vec<(String, String)>;
 /// Cached results of the lab tests, which are slow to rerun, by storage key.
 type LabResults = Vec<(String, LabResult)>;
 
-pub(super) fn decisions_slot(assignment_key: &str) -> StorageSlot<Pairs> {
-    StorageSlot::new(format!("{DECISIONS}{assignment_key}"))
+fn slot(prefix: &str, assignment_key: &str) -> StorageSlot<Pairs> {
+    StorageSlot::new(format!("{prefix}{assignment_key}"))
 }
 
-/// Returns a slot of an earlier release, which holds what has not been converted yet.
-pub(super) fn old_slot(prefix: &str, assignment_key: &str) -> StorageSlot<Pairs> {
-    StorageSlot::new(format!("{prefix}{assignment_key}"))
+pub(super) fn decisions_slot(assignment_key: &str) -> StorageSlot<Pairs> {
+    slot(DECISIONS, assignment_key)
 }
 
 fn lab_results_slot(assignment_key: &str) -> StorageSlot<LabResults> {
@@ -54,37 +54,31 @@ pub(super) fn start(assignment_key: &str) {
 
 /// Deletes the saved decisions and test results for an assignment.
 pub(super) fn clear(assignment_key: &str) {
-    decisions_slot(assignment_key).remove();
-    old_slot(OLD_DECISIONS, assignment_key).remove();
-    old_slot(OLD_SCORES, assignment_key).remove();
+    for prefix in Gradebook::STORED {
+        slot(prefix, assignment_key).remove();
+    }
+    visit::dates_slot(assignment_key).remove();
     lab_results_slot(assignment_key).remove();
     remove_from_storage(&format!("quorate-lab-results-v1:{assignment_key}"));
 }
 
-/// Restores and returns the saved decisions, with those of earlier releases and in imported files.
-fn merge_imported(assignment_key: &str, gradebook: &mut Gradebook) -> Decisions {
-    let (slot, old_slot) =
-        (decisions_slot(assignment_key), old_slot(OLD_DECISIONS, assignment_key));
-    let (mut decisions, mut old) = (load(&slot), load(&old_slot));
-    gradebook.upgrade_exports(&mut decisions);
-    gradebook.upgrade_decisions(&mut old, &mut decisions, random_seed());
-    gradebook.apply_imported(&mut decisions, random_seed());
-    if decisions != load(&slot) {
-        slot.set(decisions.clone().into_iter().collect());
-    }
-    keep_unconverted(&old_slot, old, slot.is_saved());
-    decisions
+/// Gives a gradebook its saved decisions, without storing anything.
+pub(super) fn open(assignment_key: &str, gradebook: &mut Gradebook) -> Opened {
+    gradebook.open_stored(|prefix| load(&slot(prefix, assignment_key)), random_seed())
 }
 
-/// If the converted decisions could not be saved, the old ones must serve again after a reload.
-fn keep_unconverted(slot: &StorageSlot<Pairs>, remaining: Decisions, is_saved: bool) {
-    if !is_saved || remaining == load(slot) {
-        return;
-    }
-    if remaining.is_empty() {
-        slot.remove();
-    } else {
-        slot.set(remaining.into_iter().collect());
+fn store(assignment_key: &str, writes: Vec<(&str, Decisions)>) {
+    for (prefix, document) in writes {
+        let slot = slot(prefix, assignment_key);
+        if document.is_empty() {
+            slot.remove();
+        } else {
+            slot.set(document.into_iter().collect());
+        }
+        // The remaining documents must serve again after a reload.
+        if !decisions_slot(assignment_key).is_saved() {
+            return;
+        }
     }
 }
 
@@ -215,13 +209,9 @@ impl GradebookHandle {
         self.decisions.is_saved()
     }
 
-    fn upgrade_scores(&self, slot: &StorageSlot<Pairs>) {
-        let mut scores = load(slot);
-        let changes = self.gradebook.borrow_mut().upgrade_scores(&mut scores);
-        if !changes.is_empty() {
-            self.save(changes);
-            keep_unconverted(slot, scores, self.is_saved());
-        }
+    /// Reads the clock. Returns true if a download has become fresh, or is no longer.
+    pub(super) fn update_time(&self) -> bool {
+        visit::set_time(&mut self.gradebook.borrow_mut())
     }
 }
 
@@ -297,7 +287,9 @@ async fn grade(
     let key = storage_key(&published.student_copy().id);
     let decisions = decisions_slot(&key);
     gradebook.withhold_missing();
-    let applied = merge_imported(&key, &mut gradebook);
+    visit::set_time(&mut gradebook);
+    let Opened { decisions: applied, writes } = open(&key, &mut gradebook);
+    store(&key, writes);
     while gradebook.step() {
         slicer.checkpoint(|| set(GradingState::Running(gradebook.progress()))).await?;
     }
@@ -309,7 +301,6 @@ async fn grade(
         pending_labs: Rc::default(),
     };
     book.restore_lab_results();
-    book.upgrade_scores(&old_slot(OLD_SCORES, &key));
     set(GradingState::Done(book));
     Some(())
 }

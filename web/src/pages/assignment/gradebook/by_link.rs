@@ -41,7 +41,7 @@ enum GradingState {
 #[derive(Properties, PartialEq)]
 pub(super) struct ByLinkProps {
     pub(super) sources: Rc<Sources>,
-    /// The original exercise. Without it, each link is graded against the exercise that it names.
+    /// The original exercise. Without it, only links to built-in exercises are graded.
     pub(super) reference: Option<Assignment>,
 }
 
@@ -126,7 +126,7 @@ async fn grade(
 ) {
     set_state.emit(GradingState::Running((0, 0)));
     mentioned_protocols(&list.text()).load().await;
-    let mut report = LinkReport::new(&list, reference, &CATALOG, language);
+    let mut report = LinkReport::new(&list, reference.as_ref(), &CATALOG, language);
     while report.step() {
         let counts = (report.results().len(), report.rows().len());
         if slicer.checkpoint(|| set_state.emit(GradingState::Running(counts))).await.is_none() {
@@ -161,14 +161,7 @@ fn summary(report: &Rc<LinkReport>, language: Language) -> Html {
                 { button("is-primary", tr!(language, "Export CSV"), save) }
             </header>
             { for report.warnings.iter().map(warning) }
-            if report.trusts_links() {
-                { warning(tr!(
-                    language,
-                    "Each submission was graded against the goals in its own link. Paste the \
-                     original exercise link to verify that the goals were not modified.",
-                )) }
-            }
-        </>
+            </>
     }
 }
 

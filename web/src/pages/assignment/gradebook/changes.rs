@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::backup::keys::OLD_DECISIONS;
 use quorate_assignment::{
     Assignment, ChangeLine, DecisionChange, EditOutcome, PublishedAssignment,
 };
@@ -11,7 +10,7 @@ use yew::{
     ContextProvider, Html, Properties, component, html, use_context, use_memo, use_state_eq,
 };
 
-use super::book::{decisions_slot, load, old_slot, read};
+use super::book::{open, read};
 use super::inputs::{Source, slot_with_key};
 use super::selection;
 use crate::pages::assignment::publishing::{PublishingState, use_publishing};
@@ -136,10 +135,7 @@ fn describe(
     let sources = slot_with_key(&props.gradebook).get().unwrap_or_default();
     let all = sources.iter().chain(props.removed.as_deref()).cloned().collect();
     let mut gradebook = read(published, &all, language).ok()?;
-    let mut decisions = load(&decisions_slot(&props.gradebook));
-    let mut old = load(&old_slot(OLD_DECISIONS, &props.gradebook));
-    gradebook.upgrade_decisions(&mut old, &mut decisions, 0);
-    gradebook.restore(decisions);
+    open(&props.gradebook, &mut gradebook);
     let added = sources.iter().position(|source| Some(source) == props.added.as_deref());
     let lines = gradebook.describe_changes(&props.changes, added);
     let unused_edits = added.map_or_default(|input| gradebook.unused_edits_in(input));

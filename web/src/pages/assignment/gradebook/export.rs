@@ -12,11 +12,11 @@ use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state
 use super::book::GradebookHandle;
 use super::groups::group;
 use super::results::ResultsProps;
-use crate::pages::assignment::store::use_store;
-use crate::pages::assignment::view::{button, file_name, warning};
+use crate::pages::assignment::store::{notify, use_store};
+use crate::pages::assignment::view::{Status, button, file_name, warning};
 use crate::platform::browser::save_file;
 use crate::state::use_app;
-use crate::widgets::Dialog;
+use crate::widgets::{Dialog, once};
 
 fn label(lms: Lms, language: Language) -> &'static str {
     match lms {
@@ -34,38 +34,30 @@ fn download_spreadsheet(book: &GradebookHandle) {
     save_file(&name, "text/csv", &gradebook.to_csv(CsvFormat::Full));
 }
 
-fn save(plan: &ExportPlan<'_>, lms: Lms, title: &str) {
+fn save(book: &GradebookHandle, suffix: &str, csv: &str) {
+    save_file(&file_name(book.read().title(), suffix), "text/csv", csv);
+}
+
+/// Saves the first file of an export, and stores what the export contains. Returns its second file.
+/// Fails if another tab has left nothing to export.
+fn export(
+    book: &GradebookHandle,
+    lms: Lms,
+    choose: impl Fn(ExportPlan<'_>) -> Option<ExportPlan<'_>>,
+) -> Result<Option<String>, ()> {
+    book.catch_up();
+    let gradebook = book.read();
+    let plan = choose(gradebook.plan_export(lms)).filter(|plan| plan.file_count() > 0).ok_or(())?;
     let suffix = match lms {
         Lms::Moodle => "moodle.csv",
         Lms::Canvas => "canvas.csv",
     };
-    save_file(&file_name(title, suffix), "text/csv", &plan.to_csv());
-}
-
-/// Downloads an export, and stores what it contains. Returns false if another tab has left nothing
-/// to export, or if storage is full. The dialog then says so.
-fn download(book: &GradebookHandle, lms: Lms, overwritten: &BTreeSet<String>) -> bool {
-    book.catch_up();
-    let record = {
-        let gradebook = book.read();
-        let plan = gradebook.plan_export(lms).overwriting(overwritten);
-        let record = plan.record();
-        if record.is_empty() {
-            return false;
-        }
-        save(&plan, lms, gradebook.title());
-        record
-    };
+    save(book, suffix, &plan.file(0));
+    let second = (plan.file_count() > 1).then(|| plan.file(1));
+    let record = plan.record();
+    drop(gradebook);
     book.decide_group(&record);
-    book.is_saved()
-}
-
-fn download_again(book: &GradebookHandle, lms: Lms) {
-    book.catch_up();
-    let gradebook = book.read();
-    if let Some(plan) = gradebook.plan_export(lms).repeating() {
-        save(&plan, lms, gradebook.title());
-    }
+    Ok(second)
 }
 
 #[component]
@@ -110,30 +102,57 @@ fn PreviewDialog(&PreviewProps { ref book, lms, ref onclose }: &PreviewProps) ->
     use_store();
     // The decision to overwrite a grade is for this export only.
     let overwritten = use_state_eq(BTreeSet::new);
+    // Browsers may block the second of two downloads that one click starts.
+    let second_file = use_state_eq(|| None::<String>);
+    if let Some(csv) = &*second_file {
+        return html! {
+            <Dialog title={label(lms, language)} onclose={onclose.clone()}>
+                { second_step(book, csv.clone(), onclose.clone(), language) }
+            </Dialog>
+        };
+    }
+
+    book.update_time();
     let gradebook = book.read();
     let plan = gradebook.plan_export(lms).overwriting(&overwritten);
     let preview = plan.preview();
+    let maximum = plan.other_maximum();
+    let doubt = preview.doubt.as_ref().map(|reason| question(book, reason, &plan, language));
+    let action = if plan.file_count() > 1 {
+        tr!(language, "Save the first file")
+    } else {
+        tr!(language, "Save the file to upload")
+    };
     let repeated = plan.repeating().map(|plan| plan.students());
-    let maximum = gradebook.other_maximum();
     let is_asking = maximum.is_some_and(|maximum| maximum.scaling.is_none());
     let missing = gradebook.groups().into_iter().filter(|it| it.kind == GroupKind::GiveZero);
 
     let confirm = {
         let (book, onclose, overwritten) = (book.clone(), onclose.clone(), overwritten.clone());
         move || {
-            if download(&book, lms, &overwritten) {
-                onclose.emit(());
+            // If a download has expired meanwhile, the dialog must first show what that changes.
+            if book.update_time() {
+                return notify();
+            }
+            match export(&book, lms, |plan| Some(plan.overwriting(&overwritten))) {
+                Ok(Some(csv)) => second_file.set(Some(csv)),
+                Ok(None) if book.is_saved() => onclose.emit(()),
+                // The dialog says that nothing is left to export, or that storage is full.
+                Ok(None) | Err(()) => {}
             }
         }
     };
     let cancel = onclose.clone();
     html! {
         <Dialog title={label(lms, language)} onclose={onclose.clone()}>
-            { grade_counts(&preview, language) }
+            if preview.error.is_none() {
+                { grade_counts(&preview, language) }
+            }
             if let Some(maximum) = maximum {
                 { scaling_choice(book, maximum, language) }
             }
             // A fragment keeps its place when it is empty, so Yew keeps the focused button.
+            <>{ doubt }</>
             <>{ for missing.map(|students| group(book, students, None, language)) }</>
             <>{ for preview.error.clone().filter(|_| !is_asking).map(warning) }</>
             <>{ for gradebook.export_warnings().into_iter().map(warning) }</>
@@ -144,8 +163,8 @@ fn PreviewDialog(&PreviewProps { ref book, lms, ref onclose }: &PreviewProps) ->
                      exported. Add a fresh download before the next export."
                 )) }
             }
-            if !preview.held.is_empty() {
-                { held_list(&preview.held, &overwritten, language) }
+            if !preview.held.is_empty() || !preview.kept.is_empty() {
+                { held_list(book, &preview, &overwritten, language) }
             }
             if !preview.changes.is_empty() {
                 { change_list(&preview.changes, language) }
@@ -154,13 +173,61 @@ fn PreviewDialog(&PreviewProps { ref book, lms, ref onclose }: &PreviewProps) ->
             if let Some(students) = repeated {
                 { repetition(book, lms, &students, language) }
             }
-            <div class="buttons">
+            <div class="buttons sticky-actions">
                 if preview.rows > 0 {
-                    { button("is-primary", tr!(language, "Download grades"), confirm) }
+                    { button("is-primary", action, confirm) }
                 }
                 { button("", tr!(language, "Cancel"), move || cancel.emit(())) }
             </div>
         </Dialog>
+    }
+}
+
+fn second_step(
+    book: &GradebookHandle,
+    csv: String,
+    onclose: Callback<()>,
+    language: Language,
+) -> Html {
+    let book = book.clone();
+    let text = tr!(
+        language,
+        "The first file is saved. The second has the remaining grades, without comments. Upload \
+         both."
+    );
+    html! {
+        <>
+            <Status text={text.to_owned()} />
+            <div class="buttons">
+                { button("is-primary", tr!(language, "Save the second file"), move || {
+                    save(&book, "moodle-2.csv", &csv);
+                    onclose.emit(());
+                }) }
+            </div>
+        </>
+    }
+}
+
+/// Asks whether there have been exports of which the gradebook knows nothing.
+fn question(
+    book: &GradebookHandle,
+    reason: &str,
+    plan: &ExportPlan<'_>,
+    language: Language,
+) -> Html {
+    let question = tr!(
+        language,
+        "Has there been an export that it does not know of? If so, or if you are not sure, add a \
+         fresh download from the LMS."
+    );
+    let book = book.clone();
+    let answer = plan.dismiss_doubt();
+    html! {
+        <div class="review-group wrap-row" role="group" aria-label={question}>
+            <div><p>{ reason }</p><p>{ question }</p></div>
+            { button("", tr!(language, "There was no such export"),
+                move || book.decide_group(&answer)) }
+        </div>
     }
 }
 
@@ -173,12 +240,12 @@ fn repetition(book: &GradebookHandle, lms: Lms, students: &str, language: Langua
             <div class="stack is-compact">
                 { warning(tr!(
                     language,
-                    "If it did arrive, this file reverts any later edits in the LMS. It has the \
-                     grades that have not changed since, for: {students}."
+                    "If it did arrive, this file reverts any later edits in the LMS. It has no \
+                     comments, and only the grades that have not changed since, for: {students}."
                 )) }
                 <div class="buttons">
-                    { button("", tr!(language, "Download the last export again"),
-                        move || download_again(&book, lms)) }
+                    { button("", tr!(language, "Save these grades again"),
+                        move || _ = export(&book, lms, |plan| plan.repeating())) }
                 </div>
             </div>
         </details>
@@ -210,53 +277,97 @@ fn scaling_choice(book: &GradebookHandle, maximum: OtherMaximum, language: Langu
     }
 }
 
-/// Lists the grades that need a decision, each with a checkbox that exports it.
+/// Renders a held or kept grade. The button stays in place when the decision changes.
+fn held_grade(
+    book: &GradebookHandle,
+    held: &HeldGrade,
+    overwritten: Option<&UseStateHandle<BTreeSet<String>>>,
+    language: Language,
+) -> Html {
+    let description = html! {
+        <span>
+            <b>{ &held.name }</b>{ " " }<span class="faint">{ &held.id }</span>
+            <small>{ held.describe(language) }</small>
+            if overwritten.is_none() {
+                <small>
+                    { tr!(language, "You keep the LMS's grade until Quorate's changes.") }
+                </small>
+            }
+        </span>
+    };
+    let (description, label) = match overwritten.cloned() {
+        Some(overwritten) => {
+            let key = BTreeSet::from([held.key.clone()]);
+            let onchange = move |_| overwritten.set(&*overwritten ^ &key);
+            let choice = html! {
+                <label class="choice">
+                    <input type="checkbox" checked={held.is_overwritten} {onchange} />
+                    { description }
+                </label>
+            };
+            (choice, tr!(language, "Keep the LMS's grade"))
+        }
+        None => (description, tr!(language, "Undo decision")),
+    };
+    // A grade that no download shows cannot be chosen.
+    let has_button = overwritten.is_none() || held.reason != HoldReason::Unseen;
+    let book = book.clone();
+    let changes = held.changes.clone();
+    html! {
+        <li key={held.row} class="split-row wrap-row">
+            <div>{ description }</div>
+            if has_button {
+                <button type="button" class="button" aria-label={format!("{label}: {}", held.name)}
+                    onclick={once(move |_| book.decide_group(&changes))}>
+                    { label }
+                </button>
+            }
+        </li>
+    }
+}
+
+/// Lists the grades that need a decision, and those for which the teacher keeps the LMS's.
 fn held_list(
-    held: &[HeldGrade],
+    book: &GradebookHandle,
+    ExportPreview { held, kept, .. }: &ExportPreview,
     overwritten: &UseStateHandle<BTreeSet<String>>,
     language: Language,
 ) -> Html {
-    let students = held.iter().map(|held| {
-        let (overwritten, key) = (overwritten.clone(), held.key.clone());
-        let onchange = move |_| overwritten.set(&*overwritten ^ &BTreeSet::from([key.clone()]));
-        html! {
-            <li>
-                <label class="choice">
-                    <input type="checkbox" checked={held.is_overwritten} {onchange} />
-                    <span>
-                        <b>{ &held.name }</b>{ " " }<span class="faint">{ &held.id }</span>
-                        <small>{ held.describe(language) }</small>
-                    </span>
-                </label>
-            </li>
-        }
-    });
+    let mut students = Vec::from_iter(held.iter().map(|held| (held, Some(overwritten))));
+    students.extend(kept.iter().map(|kept| (kept, None)));
+    students.sort_by_key(|(held, _)| held.row);
+    let students =
+        students.into_iter().map(|(held, choice)| held_grade(book, held, choice, language));
+
     let (label, keys) = if held.iter().all(|held| held.is_overwritten) {
         (text!("Overwrite none"), BTreeSet::new())
     } else {
         (text!("Overwrite all"), held.iter().map(|held| held.key.clone()).collect())
     };
-    let overwritten = overwritten.clone();
+    let selection = overwritten.clone();
     html! {
         <section class="held-grades">
             <h3>{ tr!(language, "Held grades") }</h3>
             if held.iter().any(|held| held.reason == HoldReason::Unseen) {
                 { warning(tr!(
                     language,
-                    "Download the grades from the LMS again, and add that file. If you overwrite \
-                     without it, grades and comments that were entered there are lost."
+                    "Download the grades from the LMS again, and add that file. A download is \
+                     fresh for an hour, until you export or reload. If you overwrite without one, \
+                     grades that were entered there are lost."
                 )) }
             }
-            <div class="review-group wrap-row">
-                <div><p>
-                    { tr!(
-                        language,
-                        "These students keep what the LMS has. Select those whom the export should \
-                         overwrite."
-                    ) }
-                </p></div>
-                { button("", &label.render(language), move || overwritten.set(keys.clone())) }
-            </div>
+            if !held.is_empty() {
+                <div class="review-group wrap-row">
+                    <div><p>
+                        { tr!(
+                            language,
+                            "These students keep what the LMS has. Select those whom the export \
+                             should overwrite."
+                        ) }
+                    </p></div>
+                    { button("", &label.render(language), move || selection.set(keys.clone())) }
+                </div>
+            }
             <ul>{ for students }</ul>
         </section>
     }
@@ -267,7 +378,8 @@ fn grade_counts(preview: &ExportPreview, language: Language) -> Html {
         (phrase!("New grades"), preview.new),
         (phrase!("Unchanged"), preview.unchanged),
         (phrase!("Changed"), preview.changed),
-        (phrase!("Withheld"), preview.withheld),
+        (phrase!("Held grades"), preview.held_count()),
+        (phrase!("Not final"), preview.withheld - preview.held_count()),
     ];
     let counts = counts.map(|(name, count)| {
         html! { <div><dt>{ name.as_str(language) }</dt><dd>{ count }</dd></div> }

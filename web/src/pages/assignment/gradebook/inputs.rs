@@ -16,7 +16,7 @@ use yew::{
 };
 
 use super::spreadsheets::{Spreadsheets, use_spreadsheets};
-use super::{book, selection};
+use super::{book, selection, visit};
 use crate::navigation::take_pending_document;
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::needs::builtin_content;
@@ -47,16 +47,14 @@ pub(super) fn to_input((name, content, imports_scores): &Source) -> Input {
     Input::new(name, content.clone(), role)
 }
 
-/// Returns the name of a source. Spreadsheets with the same name are numbered.
+/// Returns the name of a source. Files with the same name are numbered.
 pub(super) fn source_label(sources: &[Source], index: usize, language: Language) -> String {
     let (name, _, imports_scores) = &sources[index];
     if name.is_empty() {
         return tr!(language, "Pasted text").to_owned();
     }
-    if !imports_scores {
-        return name.clone();
-    }
-    match sources[..=index].iter().filter(|(other, _, imports)| *imports && other == name).count() {
+    let is_namesake = |(other, _, imports): &&Source| imports == imports_scores && other == name;
+    match sources[..=index].iter().filter(is_namesake).count() {
         1 => name.clone(),
         number => format!("{name} ({number})"),
     }
@@ -107,8 +105,25 @@ pub(super) fn adopt_unassigned(assignment: &Assignment) {
     add_to(Some(assignment), adopted);
 }
 
-fn add(new: Sources) {
-    add_to(selection::recipient().as_deref(), new);
+/// Adds sources, each with the time at which it was last written.
+fn add(new: Vec<(Source, f64)>) {
+    let assignment = selection::recipient();
+    for (source, modified) in &new {
+        let input = to_input(source);
+        visit::add(&input, *modified);
+        let is_table = input.name.ends_with(".csv") || input.name.ends_with(".xlsx");
+        if let Some(assignment) = &assignment
+            && input.role == InputRole::Selected
+            && is_table
+        {
+            visit::save_date(&assignment_storage_key(assignment), &input.content.text(), *modified);
+        }
+    }
+    add_to(assignment.as_deref(), new.into_iter().map(|(source, _)| source).collect());
+}
+
+fn add_text(text: String) {
+    add(vec![((String::new(), FileContent::Text(text), false), js_sys::Date::now())]);
 }
 
 fn add_to(assignment: Option<&Assignment>, new: Sources) {
@@ -150,9 +165,9 @@ pub(super) fn use_importer() -> Importer {
     });
     use_file_drop(import.clone());
     use_effect_with((), |()| {
-        add(Vec::from_iter(
-            take_pending_document().map(|it| (String::new(), FileContent::Text(it), false)),
-        ));
+        if let Some(text) = take_pending_document() {
+            add_text(text);
+        }
     });
     Importer {
         errors: (*errors).clone(),
@@ -181,6 +196,7 @@ async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
     let is_batch = files.len() > 1;
     for file in files {
         let name = path(&file);
+        let dated = |name, content| ((name, content, false), file.last_modified());
         let is_definition = |text: &str| {
             name.ends_with(".toml") || Document::detect(text) == Some(Document::Definition)
         };
@@ -197,13 +213,15 @@ async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
                 let result = assignment.and_then(|it| open_assignment(it, is_batch, language));
                 errors.extend(result.err().map(|error| format!("{name}: {error}")));
             }
-            Ok(OpenedFile::Single(content)) => sources.push((name, content, false)),
+            Ok(OpenedFile::Single(content)) => sources.push(dated(name, content)),
             Ok(OpenedFile::Archive(files)) => {
                 sources.extend(
-                    files.into_iter().map(|(path, it)| (format!("{name}/{path}"), it, false)),
+                    files
+                        .into_iter()
+                        .map(|(path, content)| dated(format!("{name}/{path}"), content)),
                 );
             }
-            Err(error) if is_batch => sources.push((name, FileContent::Unreadable(error), false)),
+            Err(error) if is_batch => sources.push(dated(name, FileContent::Unreadable(error))),
             Err(error) => errors.push(format!("{name}: {error}")),
         }
     }
@@ -249,7 +267,7 @@ pub(super) fn submissions_card(
         if let Some(field) =
             field.cast::<HtmlTextAreaElement>().filter(|it| !it.value().trim().is_empty())
         {
-            add(vec![(String::new(), FileContent::Text(field.value()), false)]);
+            add_text(field.value());
             field.set_value("");
         }
     };
@@ -287,7 +305,7 @@ pub(super) fn submissions_card(
                         move || confirm.emit(true)) }
                 }
             </div>
-            { source_list(&sources, &importer.spreadsheets, language) }
+            { source_list(&sources_key(assignment), &sources, &importer.spreadsheets, language) }
             if slot.is_saved() {
                 <p class="note">
                     { tr!(
@@ -310,15 +328,24 @@ pub(super) fn submissions_card(
     }
 }
 
-fn source_list(sources: &Rc<Sources>, spreadsheets: &Spreadsheets, language: Language) -> Html {
+fn source_list(
+    key: &str,
+    sources: &Rc<Sources>,
+    spreadsheets: &Spreadsheets,
+    language: Language,
+) -> Html {
     let rows = (0..sources.len()).map(|index| {
         let name = source_label(sources, index, language);
+        let (file, content, _) = &sources[index];
+        let has_namesake = sources.iter().filter(|(other, ..)| other == file).nth(1).is_some();
+        let date = if has_namesake { visit::date(key, &content.text(), language) } else { None };
         let label = format!("{}{name}", tr!(language, "Remove "));
         let (sources, spreadsheets) = (sources.clone(), spreadsheets.clone());
         let remove = move || spreadsheets.remove(sources[index].clone());
         html! {
             <li class="split-row">
-                <span>{ name }</span>{ icon_button(Icon::Close, label, remove) }
+                <span>{ name }{ " " }<span class="faint">{ date }</span></span>
+                { icon_button(Icon::Close, label, remove) }
             </li>
         }
     });

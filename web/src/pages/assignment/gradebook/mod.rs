@@ -14,6 +14,7 @@ mod scoring;
 mod selection;
 mod spreadsheets;
 mod table;
+mod visit;
 
 use std::rc::Rc;
 
@@ -37,6 +38,7 @@ pub(crate) use changes::ChangeTable;
 use inputs::{Sources, use_importer};
 use results::Results;
 pub(super) use selection::open;
+pub(super) use visit::end_visit;
 
 #[component]
 pub(super) fn GradebookPage() -> Html {

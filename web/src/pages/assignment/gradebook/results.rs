@@ -159,8 +159,7 @@ fn summary(gradebook: &Gradebook, language: Language) -> Html {
     let students = gradebook.rows().iter().filter(|row| Filter::All.includes(row));
     let graded = students.clone().filter(|row| row.final_grade().is_some()).count();
     let count = text!("{graded} of {all} graded", graded = graded, all = students.clone().count());
-    let submitted = students.filter(|row| row.status == RowStatus::Graded);
-    let mut totals: Vec<_> = submitted.filter_map(Row::final_grade).collect();
+    let mut totals: Vec<_> = students.filter_map(Row::final_grade).collect();
     totals.sort_unstable();
     let statistics = [
         (phrase!("Lowest"), totals.first().copied()),
@@ -170,11 +169,18 @@ fn summary(gradebook: &Gradebook, language: Language) -> Html {
     let statistics = statistics
         .into_iter()
         .filter_map(|(name, it)| Some(format!("{} {}", name.as_str(language), it?)));
+    // The list below counts what needs review, which includes students without a submission.
+    let Tally { graded, superseded, needs_review } = Tally::of(gradebook.rows());
+    let submissions = text!(
+        "{count} submission, {superseded} superseded or ignored"
+            | "{count} submissions, {superseded} superseded or ignored",
+        count = graded + superseded + needs_review
+    );
     html! {
         <>
             <h3 aria-live="polite">{ count.render(language) }</h3>
             <p class="faint">{ statistics.collect::<Vec<_>>().join(" · ") }</p>
-            <p class="faint">{ Tally::of(gradebook.rows()).text().render(language) }</p>
+            <p class="faint">{ submissions.render(language) }</p>
         </>
     }
 }

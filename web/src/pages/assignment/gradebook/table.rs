@@ -18,7 +18,7 @@ pub(super) fn table(
         let title = question.map_or(&task.title, |it| &it.question.text).clone();
         html! {
             <th scope="col" class="is-score" {title}>
-                <span>{ number }{ ". " }{ &task.title }</span>
+                <span>{ number }{ ". " }{ gradebook.item_title(number - 1) }</span>
                 <small>{ format!("/ {}", task.points) }</small>
             </th>
         }

@@ -292,6 +292,7 @@ pub(super) fn record_versions_of(matches: fn(Key) -> bool) {
 }
 
 fn apply(file: &Rc<Documents>, merged: Merged) -> Report {
+    super::gradebook::end_visit();
     work_storage::write_all(&merged.changes);
     storage::announce_changes();
     let is_saved = !work_storage::has_unsaved_work();

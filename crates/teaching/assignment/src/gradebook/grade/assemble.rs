@@ -51,7 +51,15 @@ impl Assembler<'_> {
         self.flag_possible_owners(&mut rows, &counted);
         self.add_lms_entries(&mut rows);
         self.copy_lms_identities(&mut rows, &counted);
+        // The checks above need the typed ID, but it would reveal an anonymous student.
+        for row in rows.iter_mut().filter(|row| self.pseudonym(row).is_some()) {
+            row.student_id.clear();
+        }
         rows
+    }
+
+    fn pseudonym(&self, row: &Row) -> Option<&str> {
+        self.class.students[row.student?].pseudonym()
     }
 
     /// Returns the attempt that counts for each student, if there is one.
@@ -85,6 +93,9 @@ impl Assembler<'_> {
         rows.extend(absent.map(|student| self.missing_row(student)));
 
         for (_, row) in &mut rows {
+            if let Some(pseudonym) = self.pseudonym(row) {
+                pseudonym.clone_into(&mut row.name);
+            }
             // An LMS would not find an ID that a spreadsheet has formatted as "2,027,001".
             let id = unquote(&row.student_id);
             let digits = id.replace(',', "");
@@ -155,19 +166,24 @@ impl Assembler<'_> {
 
     fn add_lms_entries(&self, rows: &mut [Row]) {
         let lms = |entry: usize| self.entries[entry].lms.as_ref();
-        let first_rows =
-            self.class.students.iter().map(|it| lms(it.entry).filter(|_| it.is_listed()));
-        let mut by_student: Vec<_> = first_rows.map(Vec::from_iter).collect();
+        let mut by_student = vec![Vec::new(); self.class.students.len()];
+        for (student, entries) in self.class.students.iter().zip(&mut by_student) {
+            entries.extend(student.is_listed().then_some(student.entry));
+        }
         for index in 0..self.entries.len() {
             if let Some(student) = self.described_student(index) {
-                by_student[student].extend(lms(index));
+                by_student[student].push(index);
             }
         }
         let log = ExportLog::read(self.decisions);
-        let merged: Vec<_> = by_student.iter().map(|it| LmsEntry::merge(it, &log)).collect();
         for row in rows {
-            let entry = row.student.map(|it| &merged[it]).or(row.entry.and_then(lms));
-            row.lms = entry.cloned().unwrap_or_default();
+            if let Some(student) = row.student {
+                row.lms_entries.clone_from(&by_student[student]);
+                let entries = Vec::from_iter(row.lms_entries.iter().copied().filter_map(lms));
+                row.lms = LmsEntry::merge(&entries, &log);
+            } else {
+                row.lms = row.entry.and_then(lms).cloned().unwrap_or_default();
+            }
             if let Some(newest) = &row.lms.worksheet_row {
                 newest.copy_to(self.columns, &mut row.cells);
             }

@@ -12,12 +12,15 @@ use super::filing::Filing;
 use super::labs::{LabJob, LabResult};
 use super::matching::Class;
 use super::score::{ScoredAnswer, Scorer};
+use crate::ancestry::Hash;
+use crate::error::excerpt;
 use crate::gradebook::model::decisions::Decisions;
 use crate::gradebook::model::edit::Edit;
-use crate::gradebook::model::entry::Entry;
+use crate::gradebook::model::entry::{Entry, EntryTable};
+use crate::gradebook::model::lms::Download;
 use crate::gradebook::model::row::{Flag, FlagKind, Owner, Row};
 use crate::gradebook::read::columns::identifying_columns;
-use crate::gradebook::read::extraction::Extraction;
+use crate::gradebook::read::visit::Visit;
 use crate::gradebook::store::conflicts::ImportedDecisions;
 use crate::gradebook::store::folder::{Case, Folder};
 use crate::points::Points;
@@ -56,6 +59,10 @@ pub struct Gradebook {
     pub(crate) scorer: Scorer,
     /// True if missing work scores 0 only after a decision.
     pub(crate) withholds_missing: bool,
+    /// The time in milliseconds since 1970, or 0 if it is unknown.
+    pub(crate) now: u64,
+    /// The hashes of the inputs that were recent at that time.
+    pub(crate) recent: BTreeSet<Hash>,
     graded_rows: usize,
     /// The automatic scores, keyed by entry and by the student ID that selects the variants. They
     /// are kept when a decision rebuilds the rows, because replays are slow.
@@ -67,7 +74,7 @@ pub struct Gradebook {
 impl Gradebook {
     /// The result has no rows until [`Self::restore`] is called.
     pub(crate) fn with_entries(
-        Extraction { columns, entries, notes, .. }: Extraction<'_>,
+        EntryTable { titles: columns, entries, .. }: EntryTable,
         items: Vec<Task>,
         scorer: Scorer,
         language: Language,
@@ -76,7 +83,7 @@ impl Gradebook {
             language,
             items,
             columns,
-            notes,
+            notes: Vec::new(),
             attempts: Attempts::new(&entries),
             entries,
             imports: Imports::default(),
@@ -86,6 +93,8 @@ impl Gradebook {
             folders: Vec::new(),
             scorer,
             withholds_missing: false,
+            now: 0,
+            recent: BTreeSet::new(),
             graded_rows: 0,
             scores: BTreeMap::new(),
             cases: BTreeMap::new(),
@@ -124,6 +133,20 @@ impl Gradebook {
         self.withhold_zeros();
     }
 
+    /// Sets the time, and returns true if that changes which downloads are fresh. The next
+    /// [`Self::restore`] compares the students' extensions with it.
+    pub fn set_time(&mut self, visit: &Visit, now: u64) -> bool {
+        self.now = now;
+        let mut recent = visit.recent(now);
+        let downloads = BTreeSet::from_iter(self.downloads().map(|download| download.input));
+        recent.retain(|input| downloads.contains(input));
+        std::mem::replace(&mut self.recent, recent) != self.recent
+    }
+
+    pub(crate) fn downloads(&self) -> impl Iterator<Item = Download> {
+        self.entries.iter().filter_map(|entry| entry.lms.as_ref()?.download)
+    }
+
     /// Returns the index of the row with this [`Row::identity`], which a decision may have moved.
     /// `former_index` distinguishes identical submissions.
     pub fn find_row(&self, former_index: usize, identity: &str) -> Option<usize> {
@@ -141,6 +164,18 @@ impl Gradebook {
     #[must_use]
     pub fn items(&self) -> &[Task] {
         &self.items
+    }
+
+    /// The title of an item or, for a question without one, the beginning of its text.
+    #[must_use]
+    pub fn item_title(&self, item: usize) -> String {
+        let task = &self.items[item];
+        match (&task.activity, &task.questions[..]) {
+            (None, [only]) if self.scorer.copy.items[item].title.is_empty() => {
+                excerpt(&only.question.text)
+            }
+            _ => task.title.clone(),
+        }
     }
 
     /// The maximum score.

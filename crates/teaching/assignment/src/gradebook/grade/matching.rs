@@ -68,6 +68,14 @@ impl Student {
         self.source.listing != Listing::None
     }
 
+    /// Returns what to show in place of the name and ID that the student typed, as long as Moodle
+    /// hides who the student is.
+    pub(crate) fn pseudonym(&self) -> Option<&str> {
+        let Source { pseudonym, moodle_name, sender, .. } = &self.source;
+        let is_hidden = moodle_name.is_empty() && sender.student_id.is_empty();
+        (is_hidden && !pseudonym.is_empty()).then_some(pseudonym)
+    }
+
     /// Returns the ID or, if there is none, an account, the place or the name.
     pub(crate) fn key(&self) -> String {
         self.source.person().keys().next().unwrap_or_else(|| self.source.sender.name.clone())

@@ -8,10 +8,12 @@ use super::book::{Gradebook, Imports};
 use crate::error::excerpt;
 use crate::gradebook::model::decided::alternatives;
 use crate::gradebook::model::decisions::{Decision, Decisions, Ruling};
+use crate::gradebook::model::identity::single_line;
 use crate::gradebook::model::lms::{GradeColumn, is_points};
 use crate::gradebook::model::row::{Flag, FlagKind, Mark, MarkStatus, Owner, Row};
 use crate::gradebook::model::subject::{Seen, Topic};
 use crate::gradebook::model::titles::DECISION_COLUMNS;
+use crate::gradebook::read::lms::has_ended;
 use crate::gradebook::store::folder::{CLEARED, Folder, assumed, latest};
 use crate::outline::question_hashes;
 use crate::points::Points;
@@ -86,7 +88,8 @@ impl Gradebook {
         }
     }
 
-    /// Withholds the 0 of a student without a submission if the LMS shows a sign of work.
+    /// Withholds the 0 of a student without a submission if the LMS shows a sign of work, or a
+    /// running extension.
     pub(crate) fn flag_work_in_lms(&mut self) {
         let ignored = self.rows.iter().filter(|row| !row.counts_toward_grade());
         let has_other_attempts: BTreeSet<_> = ignored.map(|row| row.student).collect();
@@ -110,6 +113,13 @@ impl Gradebook {
                     "There is no submission, but the roster has the grade “{grade}”. Override the \
                      grade to settle it.",
                     grade = excerpt(grade)
+                )
+            } else if !row.lms.extension.is_empty() && !has_ended(&row.lms.extension, self.now) {
+                tr!(
+                    self.language,
+                    "There is no submission yet, but Moodle says “{status}”. Wait for the work, \
+                     or override the grade.",
+                    status = single_line(&row.lms.extension)
                 )
             } else if row.lms.column == GradeColumn::Unknown {
                 tr!(

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use quorate_core::Language;
-use quorate_lesson::{Judgment, Timing};
+use quorate_core::{Language, Tick, tr};
+use quorate_lesson::Timing;
 
 use super::labs::{LabQueue, LabTicket};
 use super::mark::{mark, mark_standalone};
@@ -22,6 +22,15 @@ use crate::student_copy::{Activity, StudentCopy, Task};
 use crate::submission::{Answer, Submission};
 use crate::variant::Variant;
 
+/// The outcome of replaying a solution.
+#[derive(Clone, Copy)]
+pub(crate) struct Replay {
+    /// The number of the student's actions.
+    pub(crate) actions: usize,
+    pub(crate) solved_at: Option<Tick>,
+    pub(crate) digest: u64,
+}
+
 /// The automatic result for one item.
 #[derive(Clone)]
 pub(crate) struct ScoredAnswer {
@@ -36,9 +45,17 @@ pub(crate) struct ScoredAnswer {
     pub(crate) task: Option<Rc<Task>>,
     pub(crate) variant: Option<usize>,
     pub(crate) timings: Vec<Timing>,
-    /// The replay. It is large, so it is kept only for a standalone exercise.
-    pub(crate) judgment: Option<Box<Judgment>>,
+    pub(crate) replay: Option<Replay>,
     pub(crate) lab: Option<LabTicket>,
+}
+
+impl ScoredAnswer {
+    fn is_for_other_variant(&self) -> bool {
+        let activity = self.task.as_ref().and_then(|task| task.activity.as_ref());
+        let Some(Activity::Exercise(material)) = activity else { return false };
+        let both = material.exercise.as_ref().zip(self.answer.solution.as_ref());
+        both.is_some_and(|(exercise, solution)| !solution.starts_like(exercise))
+    }
 }
 
 #[derive(Clone)]
@@ -94,7 +111,21 @@ impl Scorer {
     /// Scores every item, using the variants for `student_id`.
     pub(crate) fn score(&mut self, submission: &Submission, student_id: &str) -> Vec<ScoredAnswer> {
         let answers = submission.map_to(&self.revision, &self.outline).into_iter().enumerate();
-        answers.map(|(item, it)| self.score_item(item, it, student_id)).collect()
+        let mut scores = Vec::new();
+        for (item, mapped) in answers {
+            let mut scored = self.score_item(item, mapped, student_id);
+            // Another version has other variants, and nothing shows which one the student got.
+            if submission.revision != self.revision && scored.is_for_other_variant() {
+                let reason = tr!(
+                    self.language,
+                    "The solution is for a variant in another version of the assignment. Grade it \
+                     with the definition that the student received."
+                );
+                scored.mark = Mark::unchecked(reason.to_owned());
+            }
+            scores.push(scored);
+        }
+        scores
     }
 
     /// Describes what the teacher can decide about a submission, or about a row without one.
@@ -151,7 +182,11 @@ impl Scorer {
             task,
             variant,
             timings: judgment.as_ref().map_or_default(|it| it.timings.clone()),
-            judgment: judgment.filter(|_| self.is_standalone).map(Box::new),
+            replay: judgment.map(|judgment| Replay {
+                actions: judgment.actions.len(),
+                solved_at: judgment.solved_at(),
+                digest: judgment.world.digest(),
+            }),
             lab,
         }
     }

@@ -1,27 +1,27 @@
 //! Lists the scores for standalone exercises by link. One list can mix several exercises, each of
-//! which is scored as an assignment with one item.
+//! which is graded in a [`Gradebook`] of its own.
 
 mod export;
 mod result;
-mod versions;
+mod rows;
 
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, btree_map};
 use std::rc::Rc;
 
 use quorate_core::{Language, phrase, text, tr};
 use quorate_lesson::{AssignmentKey, Submission as Signature};
 
-use super::grade::copies::SimilarityIndex;
+use super::grade::book::Gradebook;
 use super::grade::score::Scorer;
-use super::model::row::MarkStatus;
+use super::model::entry::{Entry, EntryTable, Source, Work};
+use super::model::identity::Identity;
+use super::model::row::{FlagKind, MarkStatus};
 use super::read::input::FileContent;
-use crate::error::{Error, Result, excerpt};
-use crate::standalone::{SolutionLink, decode_link};
-use crate::table::{self, Table, TableRow, UNTITLED_COLUMNS_MAX, join_cell_text};
-use crate::{Assignment, Catalog, Material, StudentCopy};
+use crate::error::{Error, Result};
+use crate::standalone::SolutionLink;
+use crate::{Assignment, Catalog, Decisions, Material, PublishedAssignment, Submission};
 pub use result::{LinkResult, Outcome};
-use versions::AssignmentVersions;
+use rows::LinkList;
 
 /// One result for each link in a file, and for each row without a link. Call [`Self::step`] until
 /// it returns false.
@@ -35,62 +35,68 @@ pub struct LinkReport {
     header_line: Option<usize>,
     rows: Vec<LinkResult>,
     graded_rows: usize,
-    reference: Option<Material>,
-    /// The custom exercises in the links, if there is no reference.
-    versions: AssignmentVersions,
-    assignments: BTreeMap<AssignmentKey, (StudentCopy, Scorer)>,
-    similarity: SimilarityIndex,
+    books: Vec<ExerciseBook>,
+    /// For each row that can be graded, the index of its book and of its row there.
+    places: BTreeMap<usize, (usize, usize)>,
     /// Maps each solution's trace digest to the line of its first occurrence.
     first_lines: BTreeMap<u64, usize>,
-    catalog: Catalog,
     language: Language,
+}
+
+/// The links to one exercise.
+struct Solutions {
+    material: Material,
+    published: PublishedAssignment,
+    /// The index of each link's result, and its entry.
+    entries: Vec<(usize, Entry)>,
+}
+
+struct ExerciseBook {
+    material: Material,
+    gradebook: Gradebook,
+    /// The index of each entry's result.
+    results: Vec<usize>,
 }
 
 impl LinkReport {
     /// Reads the links without grading them. If there is a `reference`, only solutions to that
-    /// exercise are accepted.
+    /// exercise are accepted, and otherwise only those to built-in exercises.
     #[must_use]
     pub fn new(
         content: &FileContent,
-        reference: Option<Material>,
+        reference: Option<&Material>,
         catalog: &Catalog,
         language: Language,
     ) -> Self {
-        let Table { mut rows, warnings } = content.table().without_fences_and_totals();
-        let header = table::first_link(&rows).and_then(|it| table::find_header(&rows, Some(it)));
-        let header = table::take_header(&mut rows, header);
-        let header_line = header.as_ref().map(|row| row.line);
-        let mut columns = header.map_or_default(|row| row.cells);
-        let names = table::name_columns(&columns);
-        let has_text = rows.iter().any(|row| !join_cell_text(row.cells.iter()).is_empty());
-        let read = |row| read_row(row, &names, columns.len(), catalog, language);
-        let rows: Vec<_> = rows.into_iter().flat_map(read).collect();
-        if has_text || header_line.is_some() {
-            let width = rows.iter().map(|row| row.cells.len()).fold(columns.len(), usize::max);
-            columns.resize(width, String::new());
+        let LinkList { columns, name_columns, warnings, header_line, mut rows } =
+            LinkList::read(content, catalog, language);
+        let mut exercises = BTreeMap::new();
+        for (index, row) in rows.iter_mut().enumerate() {
+            if let Err(error) = add_link(&mut exercises, (index, row), reference, catalog, language)
+            {
+                row.reason = error.render(language);
+            }
         }
-        let claimed = rows.iter().filter(|_| reference.is_none()).filter_map(|row| {
-            catalog.library.resolve_assignment(row.scenario.as_ref()?, language).ok()
-        });
-        let warnings = warnings.iter().map(|it| it.render(language));
+        let books =
+            exercises.into_values().map(|links| ExerciseBook::new(links, catalog, language));
+        let books = Vec::from_iter(books);
+
+        let mut places = BTreeMap::new();
+        for (book, ExerciseBook { gradebook, results, .. }) in books.iter().enumerate() {
+            for (row, entry) in gradebook.rows.iter().map(|row| row.entry).enumerate() {
+                places.extend(entry.map(|entry| (results[entry], (book, row))));
+            }
+        }
         Self {
-            versions: AssignmentVersions::count(
-                claimed.filter(|it| it.id.is_none() && it.has_task()),
-            ),
-            name_columns: names
-                .iter()
-                .map(|it| join_cell_text(columns.get(*it).into_iter()))
-                .collect(),
             columns,
-            warnings: warnings.chain(skipped_sheets(content, language)).collect(),
+            name_columns,
+            warnings,
             header_line,
             rows,
             graded_rows: 0,
-            reference,
-            assignments: BTreeMap::new(),
-            similarity: SimilarityIndex::default(),
+            books,
+            places,
             first_lines: BTreeMap::new(),
-            catalog: *catalog,
             language,
         }
     }
@@ -105,13 +111,6 @@ impl LinkReport {
     #[must_use]
     pub fn results(&self) -> &[LinkResult] {
         &self.rows[..self.graded_rows]
-    }
-
-    /// True if any submission is graded against a goal from its own link, which the student could
-    /// have edited.
-    #[must_use]
-    pub fn trusts_links(&self) -> bool {
-        !self.versions.is_empty()
     }
 
     /// Describes the detected header and name columns, unless the input contains only links.
@@ -139,13 +138,12 @@ impl LinkReport {
         if self.graded_rows == self.rows.len() {
             return false;
         }
-        if let Err(error) = self.grade_row(self.graded_rows) {
-            error.message(self.language).clone_into(&mut self.rows[self.graded_rows].reason);
-        }
+        self.grade_row(self.graded_rows);
         self.graded_rows += 1;
         if self.graded_rows == self.rows.len() {
-            for (row, other) in self.similarity.matches() {
-                self.rows[row].copy_of = Some(self.rows[other].line);
+            for (&index, &(book, row)) in &self.places {
+                let original = self.books[book].original(row);
+                self.rows[index].copy_of = original.map(|other| self.rows[other].line);
             }
         }
         true
@@ -158,121 +156,100 @@ impl LinkReport {
         self
     }
 
-    fn grade_row(&mut self, index: usize) -> Result<()> {
-        let row = &mut self.rows[index];
-        let Some(scenario) = &row.scenario else { return Ok(()) };
-        let link = SolutionLink::new(scenario, &self.catalog, self.language)?;
-        let material = self.reference.as_ref().unwrap_or(&link.claimed);
-        let named = if link.claimed.has_task() { &link.claimed } else { material };
-        row.exercise = named.id.as_deref().unwrap_or(named.title()).to_owned();
-        if !material.has_task() {
-            return Err(Error::new(phrase!("The link has a scenario but no exercise.")));
-        }
-        let imitates_builtin =
-            || (self.catalog.library.script)(material.title(), self.language).is_some();
-        let is_unverified = self.reference.is_none() && material.id.is_none();
-        if is_unverified && (imitates_builtin() || self.versions.has_rival(material)) {
-            return Err(Error::new(phrase!(
-                "Another exercise has the same title. Provide the exercise's original link to \
-                 grade this submission."
-            )));
-        }
-        // Errors are not cached, because they can depend on text that the identity excludes.
-        let (copy, scorer) = match self.assignments.entry(material.identity()) {
-            Entry::Occupied(entry) => entry.into_mut(),
-            Entry::Vacant(entry) => {
-                let published = Assignment::standalone(material).publish(&self.catalog)?;
-                let scorer = Scorer::new(&published, &self.catalog, self.language);
-                entry.insert((published.student_copy().clone(), scorer))
-            }
-        };
-        let scored = scorer.score(&link.to_submission(material, copy)?, "").swap_remove(0);
+    fn grade_row(&mut self, index: usize) {
+        let Some(&(book, position)) = self.places.get(&index) else { return };
+        let ExerciseBook { material, gradebook, .. } = &mut self.books[book];
+        while gradebook.progress().0 <= position && gradebook.step() {}
+        let Some(scored) = gradebook.scored(position).first() else { return };
 
-        let answers = Signature::read(&scenario.annotations).check_answers(&material.lesson);
-        row.questions = answers.len();
-        row.correct_answers = answers.iter().filter(|it| **it == Some(true)).count();
-        row.reason = scored.mark.reason;
+        let row = &mut self.rows[index];
+        row.reason.clone_from(&scored.mark.reason);
         row.outcome = match scored.mark.status {
-            MarkStatus::Untested => return Ok(()),
+            MarkStatus::Untested => return,
             MarkStatus::Correct => Outcome::Solved,
             _ => Outcome::NotSolved,
         };
-        if let (Some(exercise), Some(solution), Some(judgment)) =
-            (&material.exercise, &scored.answer.solution, scored.judgment)
-        {
-            let student = if row.name.is_empty() { row.line.to_string() } else { row.name.clone() };
-            self.similarity.add_solution(
-                (index, &student),
-                (exercise, None),
-                solution,
-                scored.timings,
-            );
+        if let (Some(exercise), Some(replay)) = (&material.exercise, scored.replay) {
+            let digest = replay.digest;
             if row.outcome == Outcome::Solved {
-                row.same_as = self.first_lines.get(&judgment.world.digest()).copied();
-                self.first_lines.entry(judgment.world.digest()).or_insert(row.line);
+                row.same_as = self.first_lines.get(&digest).copied();
+                self.first_lines.entry(digest).or_insert(row.line);
             }
-            row.actions = Some(judgment.actions.len());
+            row.actions = Some(replay.actions);
             row.best_action_count = exercise.authored_goal.best_action_count;
-            row.solved_at = judgment.solved_at();
-            row.digest = Some(judgment.world.digest());
+            row.solved_at = replay.solved_at;
+            row.digest = Some(digest);
         }
-        Ok(())
     }
 }
 
-/// Names the worksheets after the first. Results are identified by line, so a report covers one.
-fn skipped_sheets(content: &FileContent, language: Language) -> Option<String> {
-    let FileContent::Sheets(sheets) = content else { return None };
-    let names: Vec<_> = sheets.iter().skip(1).map(|(name, _)| excerpt(name)).collect();
-    Some(tr!(
-        language,
-        "These sheets were not read: {names}. Save them as separate files, or grade by student, \
-         which reads every sheet.",
-        names = names.join(", ")
-    ))
+impl ExerciseBook {
+    fn new(solutions: Solutions, catalog: &Catalog, language: Language) -> Self {
+        let Solutions { material, published, entries } = solutions;
+        let (results, entries) = entries.into_iter().unzip();
+        // If the exercise cannot be built, the scorer reports that for each link.
+        let items = published.with_key().tasks("", catalog, language).unwrap_or_default();
+        let table = EntryTable { entries, ..EntryTable::default() };
+        let scorer = Scorer::new(&published, catalog, language);
+        let mut gradebook = Gradebook::with_entries(table, items, scorer, language);
+        gradebook.restore(Decisions::new());
+        Self { material, gradebook, results }
+    }
+
+    /// Returns the result of which the gradebook's row may be a copy.
+    fn original(&self, row: usize) -> Option<usize> {
+        let rows = self.gradebook.rows();
+        let flag = rows[row].flags.iter().find(|flag| flag.kind == FlagKind::PossiblePlagiarism)?;
+        Some(self.results[rows[flag.other?].entry?])
+    }
 }
 
-/// Returns an ungraded result for each link in a row.
-fn read_row(
-    TableRow { line, mut cells }: TableRow,
-    name_columns: &[usize],
-    title_count: usize,
+/// Adds a row's link to the solutions of its exercise.
+fn add_link(
+    exercises: &mut BTreeMap<AssignmentKey, Solutions>,
+    (index, row): (usize, &mut LinkResult),
+    reference: Option<&Material>,
     catalog: &Catalog,
     language: Language,
-) -> Vec<LinkResult> {
-    let listed_name = join_cell_text(name_columns.iter().filter_map(|it| cells.get(*it)));
-    let text = join_cell_text(cells.iter());
-    let last_column = title_count + UNTITLED_COLUMNS_MAX - 1;
-    if cells.len() > last_column {
-        let rest = cells.split_off(last_column);
-        cells.push(rest.join(" "));
+) -> Result<()> {
+    let Some(scenario) = &row.scenario else { return Ok(()) };
+    let link = SolutionLink::new(scenario, catalog, language)?;
+    let material = reference.unwrap_or(&link.claimed);
+    let named = if link.claimed.has_task() { &link.claimed } else { material };
+    named.id.as_deref().unwrap_or(named.title()).clone_into(&mut row.exercise);
+    if !material.has_task() {
+        return Err(Error::new(phrase!("The link has a scenario but no exercise.")));
     }
-    let cells: Rc<[String]> = cells.into();
-    let mut links: Vec<&str> = cells.iter().flat_map(|cell| table::links_in(cell)).collect();
-    // An HTML link can contain its URL as both the target and the text.
-    links.dedup();
-    if links.is_empty() {
-        links.push("");
+    if reference.is_none() && material.id.is_none() {
+        return Err(Error::new(phrase!(
+            "The student could have edited this exercise's goal. Provide the original exercise \
+             link (--exercise in the CLI) to grade this submission."
+        )));
     }
-    let results = links.into_iter().map(|link| {
-        let scenario = if link.is_empty() {
-            Err(Error::new(phrase!("This line has no link.")))
-        } else {
-            decode_link(link, catalog)
-        };
-        let signature = scenario.as_ref().map(|it| Signature::read(&it.annotations));
-        let name_in_link = signature.unwrap_or_default().name;
-        let name = [&listed_name, &name_in_link].into_iter().find(|it| !it.is_empty());
-        LinkResult {
-            line,
-            link: link.to_owned(),
-            name: name.unwrap_or(&text).clone(),
-            name_in_link,
-            reason: scenario.as_ref().err().map_or_default(|it| it.render(language)),
-            scenario: scenario.ok(),
-            cells: Rc::clone(&cells),
-            ..LinkResult::default()
+
+    let solutions = match exercises.entry(material.identity()) {
+        btree_map::Entry::Occupied(known) => known.into_mut(),
+        btree_map::Entry::Vacant(new) => {
+            let published = Assignment::standalone(material).publish(catalog)?;
+            new.insert(Solutions { material: material.clone(), published, entries: Vec::new() })
         }
-    });
-    results.collect()
+    };
+    let submission = link.to_submission(material, solutions.published.student_copy())?;
+    let answers = Signature::read(&scenario.annotations).check_answers(&material.lesson);
+    row.questions = answers.len();
+    row.correct_answers = answers.iter().filter(|answer| **answer == Some(true)).count();
+
+    // Each link stays an attempt of its own, and those under one name belong to one student.
+    let student_id = if row.name.is_empty() { row.line.to_string() } else { row.name.clone() };
+    let entry = Entry {
+        source: Source {
+            sender: Identity { student_id, ..Identity::default() },
+            ..Source::default()
+        },
+        work: Work::Valid(Rc::new(Submission { name: String::new(), ..submission })),
+        hash: index as u64,
+        ..Entry::default()
+    };
+    solutions.entries.push((index, entry));
+    Ok(())
 }

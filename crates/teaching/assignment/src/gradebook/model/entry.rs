@@ -46,6 +46,9 @@ pub(crate) struct Source {
     /// The name in a Moodle worksheet, which Moodle also gives to the participant's folder.
     #[serde(skip_serializing_if = "crate::is_default")]
     pub(crate) moodle_name: String,
+    /// The identifier in a Moodle worksheet without names, such as "Participant 7".
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(crate) pseudonym: String,
     /// A different ID that another version of the roster gives the student.
     #[serde(skip_serializing_if = "crate::is_default")]
     pub(crate) other_id: Option<String>,

@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use super::decided::Decided;
 use super::decisions::Decisions;
 use super::subject::{Item, Subject, Target, Topic};
@@ -15,11 +17,11 @@ use crate::points::Points;
 pub(crate) const EXPORT_LOG: &str = "lms exports";
 /// The key of the assignment's maximum, the LMS's maximum and the [`Scaling`] between them.
 pub(crate) const SCALING: &str = "lms scaling";
-/// Marks a log that started after the gradebook did.
-const INCOMPLETE: &str = "incomplete";
+/// The word for each [`Doubt`] in the log.
+const DOUBTS: [(Doubt, &str); 2] = [(Doubt::Unlogged, "incomplete"), (Doubt::Copied, "copied")];
 
 /// A learning management system.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Lms {
     /// The export has the input columns, the grade and feedback. A grading worksheet among the
     /// inputs is filled in, so that the teacher can upload the result.
@@ -38,7 +40,7 @@ impl Lms {
         }
     }
 
-    /// The item in the key of a student's [`Exported`] grade.
+    /// The item in the key of a student's [`Exported`] or kept grade.
     pub(crate) fn item(self) -> Item {
         Item { id: Item::id_hash(self.name()), ..Item::default() }
     }
@@ -64,13 +66,32 @@ impl Scaling {
     }
 }
 
+/// A difference between the assignment's maximum and the LMS's.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OtherMaximum {
+    /// The assignment's maximum.
+    pub own: Points,
+    /// The maximum in the LMS.
+    pub lms: Points,
+    /// What the teacher has chosen for these two.
+    pub scaling: Option<Scaling>,
+}
+
+impl OtherMaximum {
+    /// Returns what to pass to [`Gradebook::restore`](crate::Gradebook::restore) to make a choice.
+    #[must_use]
+    pub fn choose(self, scaling: Scaling) -> Decisions {
+        Decisions::from([(SCALING.to_owned(), scaling.text(self.own, self.lms))])
+    }
+}
+
 /// A student's row in an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Exported {
     pub(crate) number: u32,
     /// The grade in the LMS's scale, or `None` if it is in doubt.
     pub(crate) grade: Option<Points>,
-    /// The hash of Quorate's own feedback.
+    /// The fingerprint of the comment that this or an earlier export wrote, or else 0.
     pub(crate) feedback: Hash,
 }
 
@@ -94,15 +115,23 @@ impl Exported {
     }
 }
 
+/// Why there may have been exports that the log lacks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Doubt {
+    /// The gradebook is older than its log.
+    Unlogged,
+    /// It is from a backup or a spreadsheet, whose original may have been exported since.
+    Copied,
+}
+
 /// Orders the exports and the downloads from the LMS.
 #[derive(Default)]
 pub(crate) struct ExportLog {
     /// The number of the latest export.
     pub(crate) latest: u32,
-    /// The first export after each download, by the download's hash. Any other one is *fresh*.
+    /// The first export after each download, by the download's hash.
     pub(crate) outdated: BTreeMap<Hash, u32>,
-    /// True if there may have been exports of which nothing is known.
-    pub(crate) is_incomplete: bool,
+    pub(crate) doubt: Option<Doubt>,
 }
 
 impl ExportLog {
@@ -110,7 +139,9 @@ impl ExportLog {
     pub(crate) fn read(decisions: &Decisions) -> Self {
         let mut log = Self::default();
         for word in decisions.get(EXPORT_LOG).into_iter().flat_map(|text| text.split(' ')) {
-            log.is_incomplete |= word == INCOMPLETE;
+            if let Some((doubt, _)) = DOUBTS.iter().find(|(_, name)| *name == word) {
+                log.doubt = Some(*doubt);
+            }
             let Some((number, download)) = word.split_once(':') else { continue };
             let Ok(number) = number.parse() else { continue };
             log.latest = log.latest.max(number);
@@ -133,7 +164,9 @@ impl ExportLog {
     pub(crate) fn pair(&self) -> (String, String) {
         let mut words = vec![format!("{}:", self.latest)];
         words.extend(self.outdated.iter().map(|(hash, number)| format!("{number}:{hash:x}")));
-        words.extend(self.is_incomplete.then(|| INCOMPLETE.to_owned()));
+        if let Some((_, word)) = DOUBTS.iter().find(|(doubt, _)| Some(*doubt) == self.doubt) {
+            words.push((*word).to_owned());
+        }
         (EXPORT_LOG.to_owned(), words.join(" "))
     }
 }
@@ -143,8 +176,18 @@ pub fn start_export_log(pairs: &mut Decisions) {
     pairs.entry(EXPORT_LOG.to_owned()).or_default();
 }
 
+/// Notes that a gradebook has taken over a copy of another.
+pub(crate) fn doubt_exports(pairs: &mut Decisions) {
+    let log = ExportLog::read(pairs);
+    // A gradebook without a log is put in doubt when it opens.
+    if log.doubt.is_none() && pairs.contains_key(EXPORT_LOG) {
+        pairs.extend([ExportLog { doubt: Some(Doubt::Copied), ..log }.pair()]);
+    }
+}
+
 /// True for a key that describes exports, and not a grade.
 pub(crate) fn is_about_exports(key: &str) -> bool {
     [EXPORT_LOG, SCALING].contains(&key)
-        || Subject::parse(key).is_some_and(|subject| subject.topic == Topic::Exported)
+        || Subject::parse(key)
+            .is_some_and(|subject| matches!(subject.topic, Topic::Exported | Topic::Kept))
 }

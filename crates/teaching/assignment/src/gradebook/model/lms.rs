@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::decided::{SEPARATOR, combine, distinct};
-use super::exports::ExportLog;
+use super::exports::{ExportLog, Lms};
 use super::worksheet::WorksheetRow;
 use crate::ancestry::Hash;
 use crate::points::Points;
@@ -15,10 +15,16 @@ use crate::points::Points;
 #[serde(default)]
 pub(crate) struct LmsEntry {
     pub(crate) column: GradeColumn,
+    /// The LMS that wrote the table, if that is known.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(crate) system: Option<Lms>,
     /// The title of that column, if the table is from Canvas.
     #[serde(skip_serializing_if = "crate::is_default")]
     pub(crate) title: String,
     pub(crate) grade: String,
+    /// True if Canvas shows no student's grade, as in an anonymous assignment.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(crate) hides_grade: bool,
     /// True if one download has the grade, and an equally recent one has none.
     #[serde(skip)]
     pub(crate) may_be_cleared: bool,
@@ -30,6 +36,9 @@ pub(crate) struct LmsEntry {
     pub(crate) maximum: String,
     /// True if a Moodle worksheet does not confirm that the student submitted nothing.
     pub(crate) may_have_submitted: bool,
+    /// The part of Moodle's status that grants an extension.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(crate) extension: String,
     /// True if Moodle's gradebook has a locked or overridden grade, which `grade` may not show.
     #[serde(skip_serializing_if = "crate::is_default")]
     pub(crate) is_locked: bool,
@@ -49,12 +58,14 @@ pub(crate) struct LmsEntry {
 pub(crate) struct Download {
     /// Its position among the inputs.
     pub(crate) position: usize,
-    /// The hash of its name and content.
+    /// The hash of its name and cells, by which the export log knows it.
     pub(crate) hash: Hash,
+    /// The hash of the whole input, by which a visit knows it.
+    pub(crate) input: Hash,
 }
 
 /// The [recency](LmsEntry::recency) of a download that no export has followed.
-pub(crate) const FRESH: u32 = u32::MAX;
+pub(crate) const LATEST: u32 = u32::MAX;
 
 /// Whether a table has a column for this assignment's grades.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
@@ -80,7 +91,7 @@ impl LmsEntry {
     /// The number of the first export after the download. It is 0 without a download.
     pub(crate) fn recency(&self, log: &ExportLog) -> u32 {
         match self.download {
-            Some(download) => log.outdated.get(&download.hash).copied().unwrap_or(FRESH),
+            Some(download) => log.outdated.get(&download.hash).copied().unwrap_or(LATEST),
             None => 0,
         }
     }
@@ -88,30 +99,38 @@ impl LmsEntry {
     /// Combines one student's rows. A newer Moodle worksheet replaces an older one, and a download
     /// replaces those from before an export. If the other rows disagree, the text lists each value.
     pub(crate) fn merge(entries: &[&Self], log: &ExportLog) -> Self {
-        let rows = entries.iter().filter_map(|entry| entry.worksheet_row.as_deref());
-        let newest = WorksheetRow::newest(rows.collect());
+        // The log orders downloads more reliably than the order in which they were added.
         let mut entries = entries.to_vec();
+        let position = |entry: &Self| entry.worksheet_row.as_ref().map(|row| row.position);
+        entries.sort_by_key(|entry| (entry.recency(log), position(entry)));
+        let newest = WorksheetRow::newest(
+            entries.iter().copied().filter_map(|entry| entry.worksheet_row.as_deref()),
+        );
         entries.retain(|entry| match (newest, &entry.worksheet_row) {
             (Some(newest), Some(row)) => !newest.replaces(row),
             _ => true,
         });
 
-        let rank = |it: &Self| (it.column, it.is_current, it.recency(log));
-        let highest @ (column, is_current, _) =
+        // The grades of two systems are never mixed.
+        let rank =
+            |entry: &Self| (entry.column, entry.is_current, entry.recency(log), entry.system);
+        let highest @ (column, is_current, _, system) =
             entries.iter().map(|it| rank(it)).max().unwrap_or_default();
         let best = || entries.iter().filter(|it| rank(it) == highest);
+        let current = || entries.iter().filter(|entry| entry.is_current || !is_current);
         let grade = join(best().map(|it| &it.grade));
         Self {
             column,
+            system,
+            hides_grade: best().any(|entry| entry.hides_grade),
+            extension: join(current().map(|entry| &entry.extension)),
             title: join(best().map(|it| &it.title)),
             may_be_cleared: !grade.is_empty() && best().any(|it| it.grade.is_empty()),
             grade,
             comment: combine(best().map(|it| it.comment.as_str()).filter(|it| !it.is_empty())),
             hides_comment: column == GradeColumn::Found && best().all(|it| it.hides_comment),
             maximum: join(best().map(|it| &it.maximum)),
-            may_have_submitted: entries
-                .iter()
-                .any(|it| it.may_have_submitted && (it.is_current || !is_current)),
+            may_have_submitted: current().any(|entry| entry.may_have_submitted),
             is_locked: best().any(|it| it.is_locked),
             is_current,
             download: best().find_map(|it| it.download),

@@ -49,7 +49,10 @@ pub struct Row {
     pub(crate) target: Target,
     /// The index of the folder with the student's decisions, and of the row's case in it.
     pub(crate) case: (usize, usize),
+    /// What the rosters say about the student, whichever LMS they are from.
     pub(crate) lms: LmsEntry,
+    /// The entries from which `lms` was merged.
+    pub(crate) lms_entries: Vec<usize>,
 }
 
 /// The student of a row, or else its unmatched submission.
@@ -256,6 +259,7 @@ impl Row {
             target: Target::default(),
             case: (0, 0),
             lms: LmsEntry::default(),
+            lms_entries: Vec::new(),
         }
     }
 

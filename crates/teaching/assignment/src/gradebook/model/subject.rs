@@ -25,15 +25,18 @@ pub(crate) enum Topic {
     Comment,
     /// The grade that a student was last exported with.
     Exported,
+    /// Quorate's grade at the time when the teacher chose to keep the LMS's instead.
+    Kept,
 }
 
-const TOPICS: [(Topic, &str); 6] = [
+const TOPICS: [(Topic, &str); 7] = [
     (Topic::Owner, "owner"),
     (Topic::Ruling, "ruling"),
     (Topic::Score, "score"),
     (Topic::Override, "override"),
     (Topic::Comment, "comment"),
     (Topic::Exported, "exported"),
+    (Topic::Kept, "kept"),
 ];
 
 impl Topic {

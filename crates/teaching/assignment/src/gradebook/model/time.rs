@@ -42,6 +42,16 @@ pub(crate) fn compare(left: &str, right: &str) -> Option<Ordering> {
     order.filter(|_| orders.all(|other| other == order))
 }
 
+/// True if the time is certainly before `now`, in milliseconds since 1970, in any time zone.
+pub(crate) fn has_passed(text: &str, now: u64) -> bool {
+    /// The [`day_number`] of 1 January 1970.
+    const EPOCH_DAY: i64 = 719_469;
+    // The last time zone is twelve hours behind UTC.
+    let earliest = EPOCH_DAY * DAY_SECONDS + (now / 1000) as i64 - DAY_SECONDS / 2;
+    let times = Vec::from_iter(DATE_ORDERS.iter().filter_map(|order| parse(text, *order)));
+    !times.is_empty() && times.iter().all(|time| time.seconds.end <= earliest)
+}
+
 /// True if the text resembles a date with a time of day, in any language.
 pub(crate) fn resembles_timestamp(text: &str) -> bool {
     let numbers = text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty());

@@ -25,10 +25,9 @@ pub(crate) struct WorksheetRow {
 }
 
 impl WorksheetRow {
-    /// Returns the row that was added last, unless the dates show that it is an older one.
-    pub(crate) fn newest(mut rows: Vec<&Self>) -> Option<&Self> {
-        rows.sort_by_key(|row| row.position);
-        rows.into_iter().reduce(|newest, next| if next.predates(newest) { newest } else { next })
+    /// Returns the last row, unless the dates show that it is an older one.
+    pub(crate) fn newest<'a>(rows: impl Iterator<Item = &'a Self>) -> Option<&'a Self> {
+        rows.reduce(|newest, next| if next.predates(newest) { newest } else { next })
     }
 
     /// True if this row, which must be the newest, is a later download of `other`.

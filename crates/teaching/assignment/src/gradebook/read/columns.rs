@@ -239,6 +239,9 @@ impl SourceColumns {
         source.sender = sender;
         if self.moodle_account.is_some() {
             source.moodle_name.clone_from(&source.sender.name);
+            if self.names.is_empty() {
+                source.pseudonym = cell(self.moodle_account);
+            }
         }
         source.attempt = cell(self.attempt).parse().ok();
         source.time = cell(self.time);

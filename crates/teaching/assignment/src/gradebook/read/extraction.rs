@@ -138,7 +138,7 @@ impl<'r> Extraction<'r> {
                 self.notes.push(input.label(&id_column_note(titles, column, links)));
                 describe_rows(titles, column, entries, links);
             }
-            describe_grades(table, *position, links);
+            describe_grades(table, input, *position, links);
             find_signs(table, column, links.published.student_copy().total());
         }
 
@@ -259,22 +259,28 @@ impl<'r> Extraction<'r> {
 
     /// Appends the entries of an input. Columns with the same title in different inputs are merged.
     fn append(&mut self, titles: Vec<String>, entries: Vec<Entry>) {
-        let mut positions = Vec::new();
-        for title in titles {
-            let is_free = |it: &usize| {
-                original_title(&self.columns[*it]) == original_title(&title)
-                    && !positions.contains(it)
-            };
-            let position = (0..self.columns.len()).find(is_free);
-            positions.push(position.unwrap_or(self.columns.len()));
-            self.columns.extend(position.is_none().then_some(title));
-        }
+        let positions = merge_columns(&mut self.columns, titles);
         for entry in entries {
             let mut cells = vec![String::new(); self.columns.len()];
             positions.iter().zip(entry.cells).for_each(|(position, cell)| cells[*position] = cell);
             self.entries.push(Entry { cells, ..entry });
         }
     }
+}
+
+/// Adds the titles that `columns` lacks, and returns the position of each title.
+pub(crate) fn merge_columns(columns: &mut Vec<String>, titles: Vec<String>) -> Vec<usize> {
+    let mut positions = Vec::new();
+    for title in titles {
+        let is_free = |column: &usize| {
+            original_title(&columns[*column]) == original_title(&title)
+                && !positions.contains(column)
+        };
+        let position = (0..columns.len()).find(is_free);
+        positions.push(position.unwrap_or(columns.len()));
+        columns.extend(position.is_none().then_some(title));
+    }
+    positions
 }
 
 fn read_table(

@@ -7,6 +7,7 @@ use quorate_scenario::deflate::is_base64_char;
 use serde::{Deserialize, Serialize};
 
 use super::links::LinkReader;
+use crate::ancestry::{Hash, hash};
 use crate::error::excerpt;
 use crate::gradebook::model::identity::Identity;
 use crate::gradebook::model::titles::export_language;
@@ -117,6 +118,10 @@ impl Input {
     #[must_use]
     pub fn new(name: &str, content: FileContent, role: InputRole) -> Self {
         Self { name: name.to_owned(), shows_name: !name.is_empty(), content, role }
+    }
+
+    pub(crate) fn hash(&self) -> Hash {
+        hash(&(&self.name, &self.content))
     }
 
     /// Prefixes a message with the file name.

@@ -4,12 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::columns::{COMMENT_TITLES, GRADE_TITLES, MAXIMUM_TITLES, find, find_all};
+use super::input::Input;
 use super::links::LinkReader;
 use crate::ancestry::hash;
 use crate::gradebook::model::entry::{Entry, EntryTable};
+use crate::gradebook::model::exports::Lms;
 use crate::gradebook::model::identity::is_number;
 use crate::gradebook::model::lms::{Download, GradeColumn, LmsEntry, join};
 use crate::gradebook::model::row::Row;
+use crate::gradebook::model::time::{has_passed, resembles_timestamp};
 use crate::gradebook::model::titles::CANVAS_COLUMNS;
 use crate::gradebook::model::worksheet::WorksheetRow;
 use crate::table::{fold_title, name_columns};
@@ -18,6 +21,9 @@ use crate::token::Document;
 /// The beginnings of the statuses that Moodle gives to a student who has submitted nothing.
 const NO_SUBMISSION_STATUSES: [&str; 4] = ["no submission", "keine abgabe", "未提交", "没有作业"];
 const MODIFIED_TITLES: &str = "lastmodifiedgrade zuletztgeändertbewertung 上次修改评分";
+/// The months whose German names do not start like the English ones.
+const GERMAN_MONTHS: [(&str, &str); 4] =
+    [("Mär", "Mar"), ("Mai", "May"), ("Okt", "Oct"), ("Dez", "Dec")];
 /// The titles of the worksheet column that says whether Moodle has locked a grade.
 const CHANGEABLE_TITLES: &str = "gradecanbechanged bewertungkanngeändertwerden";
 
@@ -26,8 +32,13 @@ fn values(cells: &[String], columns: &[usize]) -> String {
 }
 
 /// Fills in the LMS entry of each row that has none from an earlier export. `position` is that of
-/// the table's file among the inputs.
-pub(crate) fn describe_grades(table: &mut EntryTable, position: usize, links: &LinkReader<'_>) {
+/// the table's input.
+pub(crate) fn describe_grades(
+    table: &mut EntryTable,
+    input: &Input,
+    position: usize,
+    links: &LinkReader<'_>,
+) {
     let EntryTable { titles, maximums, entries, .. } = table;
     if titles.is_empty() || entries.iter().all(|entry| entry.is_restored) {
         return;
@@ -50,10 +61,19 @@ pub(crate) fn describe_grades(table: &mut EntryTable, position: usize, links: &L
         || (!has_links && has_canvas_assignments(titles, entries))
         || (!has_links && titles.iter().any(|title| is_grade_item(title)));
     let title = if is_canvas { values(titles, &grades) } else { String::new() };
+    let system = if is_canvas {
+        Some(Lms::Canvas)
+    } else if is_worksheet || grades.iter().any(|column| is_grade_item(&titles[*column])) {
+        Some(Lms::Moodle)
+    } else {
+        None
+    };
+    let hides_grades = is_canvas
+        && entries.iter().all(|entry| values(&entry.cells, &grades).eq_ignore_ascii_case("N/A"));
     let download = (!grades.is_empty()).then(|| {
         // Under another name, the same content is a new download of unchanged grades.
         let rows = Vec::from_iter(entries.iter().map(|entry| (&entry.source.file, &entry.cells)));
-        Download { position, hash: hash(&(&*titles, &*maximums, rows)) }
+        Download { position, hash: hash(&(&*titles, &*maximums, rows)), input: input.hash() }
     });
     for entry in entries.iter_mut().filter(|entry| !entry.is_restored) {
         let mut worksheet_row = None;
@@ -68,8 +88,11 @@ pub(crate) fn describe_grades(table: &mut EntryTable, position: usize, links: &L
                 [] => GradeColumn::Absent,
                 _ => GradeColumn::Found,
             },
+            system,
             title: title.clone(),
-            grade: values(cells, &grades),
+            grade: if hides_grades { String::new() } else { values(cells, &grades) },
+            hides_grade: hides_grades,
+            extension: if is_worksheet { extension(cells) } else { String::new() },
             may_be_cleared: false,
             hides_comment: comments.is_empty() && !grades.is_empty(),
             download: download.filter(|_| !*is_imported),
@@ -121,8 +144,49 @@ fn is_locked(cells: &[String], changeable: Option<usize>, maximum: Option<usize>
 }
 
 pub(crate) fn denies_submission(cells: &[String]) -> bool {
-    let mut cells = cells.iter().map(|cell| fold_title(cell));
-    cells.any(|cell| NO_SUBMISSION_STATUSES.iter().any(|status| cell.starts_with(status)))
+    cells.iter().any(|cell| is_no_submission(cell))
+}
+
+fn is_no_submission(cell: &str) -> bool {
+    let cell = fold_title(cell);
+    NO_SUBMISSION_STATUSES.iter().any(|status| cell.starts_with(status))
+}
+
+/// Reads a status such as "No submission - Extension granted until: DATE". In any language, no
+/// other part of it has a date.
+fn extension(cells: &[String]) -> String {
+    let statuses = cells.iter().filter(|cell| is_no_submission(cell));
+    let mut parts = statuses.flat_map(|status| status.split(" - "));
+    let is_dated = |part: &&str| {
+        resembles_timestamp(part.trim_start_matches(|character: char| !character.is_ascii_digit()))
+            || resembles_timestamp(part)
+    };
+    parts.find(is_dated).unwrap_or_default().trim().to_owned()
+}
+
+/// True if an [`extension`] has certainly ended at `now`.
+pub(crate) fn has_ended(extension: &str, now: u64) -> bool {
+    // The label and the weekday precede the first digit, and only English is parsed whole.
+    let date = extension.trim_start_matches(|character: char| !character.is_ascii_digit());
+    let words = date.split(' ').map(|word| {
+        match GERMAN_MONTHS.iter().find(|(german, _)| word.starts_with(german)) {
+            Some((_, english)) => *english,
+            None if word.bytes().all(|byte| byte.is_ascii_alphabetic()) => {
+                word.get(..3).unwrap_or(word)
+            }
+            None => word,
+        }
+    });
+    has_passed(&Vec::from_iter(words).join(" "), now)
+        || extension.split_once(": ").is_some_and(|(_, date)| has_passed(date, now))
+}
+
+/// True if Moodle cannot read the date in a worksheet's row, and so takes the row for outdated.
+pub(crate) fn has_unreadable_date(titles: &[String], cells: &[String]) -> bool {
+    let english = find(titles, "lastmodifiedgrade");
+    let mut others = find_all(titles, MODIFIED_TITLES);
+    others.retain(|column| Some(*column) != english);
+    !values(cells, &others).is_empty()
 }
 
 /// Returns the non-empty cells of a column.
@@ -213,6 +277,6 @@ pub(crate) fn own_columns(titles: &[String], rows: &[Row], assignment: &str) -> 
 
 /// Decodes the entities that remain in the comments of a Moodle gradebook, unlike in a worksheet.
 /// The CSV reader has already decoded `&amp;`.
-fn unescape_html(text: &str) -> String {
+pub(crate) fn unescape_html(text: &str) -> String {
     text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&nbsp;", " ")
 }

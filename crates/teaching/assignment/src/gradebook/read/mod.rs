@@ -7,3 +7,4 @@ pub(crate) mod links;
 pub(crate) mod lms;
 pub(crate) mod signs;
 pub(crate) mod unassigned;
+pub(crate) mod visit;

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use csv::QuoteStyle;
 use quorate_core::{Language, Phrase, phrase, tr};
 
-use super::feedback::{comparable, escape_html};
-use super::plan::{ExportPlan, PlannedRow};
+use super::feedback::{fingerprint, to_html};
+use super::plan::{CommentAction, ExportPlan, PlannedRow};
 use crate::gradebook::grade::book::Gradebook;
 use crate::gradebook::model::decisions::Decisions;
 use crate::gradebook::model::exports::{ExportLog, Exported, Lms};
@@ -19,60 +19,103 @@ use crate::gradebook::read::columns::{
     COMMENT_TITLES, GRADE_TITLES, find_all, lms_sender, participant_column,
 };
 use crate::gradebook::read::input::Input;
+use crate::gradebook::read::lms::{own_columns, unescape_html};
 use crate::points::Points;
 use crate::table::write_csv;
 
-/// The columns that follow the input columns in an export for Moodle.
+/// The columns that follow the input columns in an export for Moodle. A file without comments
+/// lacks the last.
 const MOODLE_COLUMNS: [&Phrase<0>; 3] =
     [phrase!("Student ID"), phrase!("Grade"), phrase!("Feedback" as assignment)];
 /// Newer worksheet importers take 0 for "no change". Moodle keeps five decimals, so it stores 0.
 const WORKSHEET_ZERO: &str = "1e-9";
 const POINTS_POSSIBLE: &str = "Points Possible";
 
+/// The students in one file, with their grades.
+struct Part<'a> {
+    rows: Vec<(&'a PlannedRow<'a>, Points)>,
+    has_comments: bool,
+}
+
 impl ExportPlan<'_> {
-    /// Writes the file, with a byte order mark so that spreadsheets detect UTF-8.
+    /// A blank cell erases a comment, so the students whose comments must stay need a file without
+    /// that column.
+    fn parts(&self) -> Vec<Part<'_>> {
+        let is_optional = |row: &PlannedRow<'_>| row.comment == CommentAction::Optional;
+        let is_written = |row: &PlannedRow<'_>| row.comment == CommentAction::Write;
+        let is_one_file = self.written().all(|(row, _)| is_written(row) || is_optional(row));
+        let (with, without) = self.written().partition(|(row, _)| is_one_file || is_written(row));
+        let mut parts = vec![
+            Part { rows: with, has_comments: true },
+            Part { rows: without, has_comments: false },
+        ];
+        parts.retain(|part| !part.rows.is_empty());
+        parts
+    }
+
+    /// The number of files that have students. It is 2 if only some get Quorate's feedback.
     #[must_use]
-    pub fn to_csv(&self) -> String {
+    pub fn file_count(&self) -> usize {
+        self.parts().len()
+    }
+
+    /// Writes a file, with a byte order mark so that spreadsheets detect UTF-8. One beyond
+    /// [`Self::file_count`] has only the header.
+    #[must_use]
+    pub fn file(&self, index: usize) -> String {
+        let part = self.parts().into_iter().nth(index);
+        let part = part.unwrap_or(Part { rows: Vec::new(), has_comments: false });
         // Some importers reject a quotation mark directly after the byte order mark.
         match self.lms {
             Lms::Moodle => {
-                let mut comments = find_all(&self.book.columns, COMMENT_TITLES);
-                comments.push(self.book.columns.len() + MOODLE_COLUMNS.len() - 1);
-                write_csv(self.moodle_records(), QuoteStyle::Necessary, &comments)
+                let records = self.moodle_records(&part);
+                let mut comments = find_all(&records[0], COMMENT_TITLES);
+                comments.extend(part.has_comments.then_some(records[0].len() - 1));
+                write_csv(records, QuoteStyle::Necessary, &comments)
             }
-            Lms::Canvas => write_csv(self.canvas_records(), QuoteStyle::Necessary, &[]),
+            Lms::Canvas => write_csv(self.canvas_records(&part), QuoteStyle::Necessary, &[]),
         }
     }
 
-    fn moodle_records(&self) -> Vec<Vec<String>> {
+    fn moodle_records(&self, part: &Part<'_>) -> Vec<Vec<String>> {
         let book = self.book;
         let is_worksheet = participant_column(&book.columns).is_some();
         let grades = find_all(&book.columns, GRADE_TITLES);
-        let comments = find_all(&book.columns, COMMENT_TITLES);
-        let records = self.written().map(|(PlannedRow { row, .. }, grade)| {
-            let grade = match grade {
+        let [_, mut comments] = own_columns(&book.columns, &book.rows, book.title());
+
+        let mut records = vec![book.header(book.titles(&MOODLE_COLUMNS))];
+        for (planned, grade) in &part.rows {
+            let grade = match *grade {
                 Points::ZERO if is_worksheet => WORKSHEET_ZERO.to_owned(),
                 _ => grade.to_string(),
             };
-            let feedback = escape_html(&book.moodle_comment(row));
-            let mut record = row.cells.clone();
+            let feedback = to_html(&book.feedback(planned.row));
+            let mut record = planned.cells(&book.columns);
             if is_worksheet {
                 grades.iter().for_each(|&column| record[column].clone_from(&grade));
-            }
-            if is_worksheet || !row.lms.maximum.is_empty() {
-                for &column in &comments {
-                    // Moodle's download drops the tag, but turns the line feed into spaces.
+                for column in find_all(&book.columns, COMMENT_TITLES) {
+                    // Moodle's download drops the tag, but keeps the line feed.
                     record[column] = feedback.replace('\n', "<br>\n");
                 }
             }
             // This column is for Moodle's grade import, which adds the `<br>` tags itself.
-            record.extend([row.student_id.clone(), grade, feedback]);
-            record
-        });
-        [book.header(book.titles(&MOODLE_COLUMNS))].into_iter().chain(records).collect()
+            record.extend([planned.row.student_id.clone(), grade, feedback]);
+            records.push(record);
+        }
+
+        if !part.has_comments {
+            comments.push(records[0].len() - 1);
+            for record in &mut records {
+                let cells = std::mem::take(record).into_iter().enumerate();
+                record.extend(
+                    cells.filter(|(column, _)| !comments.contains(column)).map(|(_, cell)| cell),
+                );
+            }
+        }
+        records
     }
 
-    fn canvas_records(&self) -> Vec<Vec<String>> {
+    fn canvas_records(&self, part: &Part<'_>) -> Vec<Vec<String>> {
         let book = self.book;
         let columns = CANVAS_COLUMNS.map(|title| {
             let exact = book.columns.iter().position(|column| column == title);
@@ -82,12 +125,13 @@ impl ExportPlan<'_> {
             identity.into_iter().map(str::to_owned).chain([last]).collect()
         };
 
-        let maximum = book.other_maximum().map_or(book.total(), |maximum| maximum.lms);
+        let maximum = self.other_maximum().map_or(book.total(), |maximum| maximum.lms);
+        let title = if self.listed.title.is_empty() { book.title() } else { &self.listed.title };
         let mut records = vec![
-            record(CANVAS_COLUMNS, self.canvas_title().unwrap_or_else(|| book.title().to_owned())),
+            record(CANVAS_COLUMNS, title.to_owned()),
             record([POINTS_POSSIBLE, "", "", "", ""], maximum.to_string()),
         ];
-        for (PlannedRow { row, .. }, grade) in self.written() {
+        for (PlannedRow { row, .. }, grade) in &part.rows {
             records.push(record(book.canvas_identity(row, columns), grade.to_string()));
         }
         records
@@ -112,16 +156,13 @@ impl Gradebook {
         [name, account.unwrap_or(id), sis_user, sis_login, section]
     }
 
-    /// Takes note of an earlier export, once all rows are graded. `precedes` says whether the input
-    /// with an index is older than the export.
-    ///
-    /// # Errors
-    /// Fails if the file is not an export for this LMS.
-    pub fn add_export(
+    /// Like [`Self::add_export`]. `is_own` tells whether a comment has only Quorate's text.
+    pub(crate) fn add_export_with(
         &mut self,
         file: &Input,
         lms: Lms,
         precedes: impl Fn(usize) -> bool,
+        is_own: fn(&str) -> bool,
     ) -> Result<(), String> {
         let mut rows = Vec::from_iter(file.content.table().rows.into_iter().map(|row| row.cells));
         let titles = rows.drain(..rows.len().min(1)).next().unwrap_or_default();
@@ -146,12 +187,14 @@ impl Gradebook {
             }
             let found = self.class.find(&person);
             let points = Points::parse(&cells[grade]).filter(|_| found.is_ok());
-            let comment = comparable(cells.get(grade + 1).map_or("", String::as_str));
+
             for student in found.map_or_else(Vec::from_iter, |student| vec![student]) {
                 let Some(row) = counted.get(&Some(student)) else { continue };
-                let own = escape_html(&self.feedback(row)).replace("&amp;", "&");
-                let is_current = comment.contains(&comparable(&own));
-                let feedback = if is_current { self.feedback_hash(row, lms) } else { 0 };
+                let feedback = match cells.get(grade + 1) {
+                    Some(comment) if is_own(comment) => fingerprint(&unescape_html(comment)),
+                    Some(_) => 0,
+                    None => self.last_exported(row, lms).map_or(0, |last| last.feedback),
+                };
                 let exported = Exported { number: log.latest, grade: points, feedback };
                 changes.extend([exported.pair(lms, self.student_target(row))]);
             }
@@ -169,9 +212,12 @@ fn exported_columns(titles: &[String], lms: Lms) -> Option<[usize; 2]> {
     match lms {
         Lms::Canvas => (start == CANVAS_COLUMNS).then_some([2, start.len()]),
         Lms::Moodle => {
-            let (inputs, own) = titles.split_last_chunk::<3>()?;
-            let is_own = |language| *own == MOODLE_COLUMNS.map(|title| title.as_str(language));
-            Language::ALL.into_iter().any(is_own).then_some([inputs.len(), inputs.len() + 1])
+            let mut endings = Language::ALL.into_iter().flat_map(|language| {
+                let own = MOODLE_COLUMNS.map(|title| title.as_str(language).to_owned());
+                [own.to_vec(), own[..own.len() - 1].to_vec()]
+            });
+            let inputs = endings.find_map(|ending| titles.strip_suffix(&ending[..]))?;
+            Some([inputs.len(), inputs.len() + 1])
         }
     }
 }

@@ -6,7 +6,7 @@ pub(crate) mod columns;
 pub(crate) mod edits;
 pub(crate) mod export;
 pub(crate) mod feedback;
-pub(crate) mod item_line;
+pub(crate) mod lms_errors;
 pub(crate) mod lms_file;
 pub(crate) mod plan;
 pub(crate) mod preview;

@@ -1,25 +1,26 @@
-//! Decides which grades an export for an LMS writes. The preview and both files follow this plan.
+//! Decides which grades and comments an export for an LMS writes. The preview and the files follow
+//! this plan.
 //!
 //! Each student has up to three grades: Quorate's, the one that it last exported, and the one in a
-//! download from the LMS. An export replaces only what it has written itself. Any other row is
-//! omitted, because a blank cell would clear the grade, and a repeated one would undo later edits.
+//! download from the LMS. An export replaces only what it has written itself, and has just seen
+//! unchanged. Any other row is omitted, because a blank cell would clear the grade, and a repeated
+//! one would undo later edits.
 
 use std::collections::BTreeSet;
 
-use quorate_core::tr;
 use serde::Serialize;
 
+use super::feedback::fingerprint;
+use super::lms_errors::Listed;
 use crate::ancestry::{Hash, hash};
-use crate::error::excerpt;
 use crate::gradebook::grade::book::Gradebook;
-use crate::gradebook::model::decided::{SEPARATOR, distinct};
 use crate::gradebook::model::decisions::{Decision, Decisions, Ruling};
-use crate::gradebook::model::exports::{ExportLog, Exported, Lms, SCALING, Scaling};
-use crate::gradebook::model::lms::{Download, FRESH, GradeColumn, is_points, join};
+use crate::gradebook::model::exports::{ExportLog, Exported, Lms, OtherMaximum, Scaling};
+use crate::gradebook::model::lms::{GradeColumn, LATEST, LmsEntry, is_points};
 use crate::gradebook::model::row::Row;
-use crate::gradebook::model::subject::{Target, Topic};
+use crate::gradebook::model::subject::{Subject, Target, Topic};
+use crate::gradebook::store::folder::Filed;
 use crate::points::Points;
-use crate::table::escape_formulas;
 
 /// Why a final grade is exported only after a decision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -31,8 +32,6 @@ pub enum HoldReason {
     Cleared,
     /// Moodle's gradebook has a grade that the worksheet may not show.
     Locked,
-    /// The feedback was edited in Moodle after its export.
-    CommentEdited,
     /// No fresh download shows what the LMS has.
     Unseen,
 }
@@ -42,18 +41,40 @@ pub(crate) enum Action {
     Write,
     /// The LMS needs nothing.
     Skip,
+    /// The teacher has chosen the LMS's grade over this one, which would be held.
+    Keep(HoldReason),
     Hold(HoldReason),
     /// The grade is not final, or nothing can be exported.
     Withhold,
 }
 
+/// What an export does with a student's comment in the LMS.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CommentAction {
+    Write,
+    /// Writing it would change nothing.
+    Optional,
+    /// It must stay, and the student lacks no feedback.
+    Leave,
+    /// The feedback is left out, because no fresh download shows the comment.
+    Unseen,
+    /// The feedback is left out, because the comment has text that was not exported from here.
+    Foreign,
+}
+
 pub(crate) struct PlannedRow<'a> {
     pub(crate) row: &'a Row,
+    /// What this LMS's downloads say about the student.
+    pub(crate) entry: LmsEntry,
+    pub(crate) is_fresh: bool,
+    /// True if `entry` is from after the student's last export. Even an outdated download can
+    /// therefore show an edit.
+    pub(crate) is_informative: bool,
     /// The final grade in the LMS's scale.
     pub(crate) grade: Option<Points>,
-    pub(crate) feedback: Hash,
     pub(crate) last: Option<Exported>,
     pub(crate) action: Action,
+    pub(crate) comment: CommentAction,
     /// True if the teacher has decided to write a row that was held.
     pub(crate) is_overwritten: bool,
 }
@@ -61,27 +82,45 @@ pub(crate) struct PlannedRow<'a> {
 impl PlannedRow<'_> {
     /// Identifies the student and the grades, so that a decision lapses if any of them changes.
     pub(crate) fn key(&self) -> String {
-        let Row { student_key, lms, .. } = self.row;
-        format!("{:x}", hash(&(student_key, &lms.grade, lms.is_locked, self.grade)))
+        let LmsEntry { grade, is_locked, .. } = &self.entry;
+        format!("{:x}", hash(&(&self.row.student_key, grade, is_locked, self.grade)))
     }
-}
 
-/// A difference between the assignment's maximum and the LMS's.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct OtherMaximum {
-    /// The assignment's maximum.
-    pub own: Points,
-    /// The maximum in the LMS.
-    pub lms: Points,
-    /// What the teacher has chosen for these two.
-    pub scaling: Option<Scaling>,
-}
+    /// The input cells, with those of the worksheet on which the plan relies.
+    pub(crate) fn cells(&self, columns: &[String]) -> Vec<String> {
+        let mut cells = self.row.cells.clone();
+        if let Some(newest) = &self.entry.worksheet_row {
+            newest.copy_to(columns, &mut cells);
+        }
+        cells
+    }
 
-impl OtherMaximum {
-    /// Returns what to pass to [`Gradebook::restore`] in order to make a choice.
-    #[must_use]
-    pub fn choose(self, scaling: Scaling) -> Decisions {
-        Decisions::from([(SCALING.to_owned(), scaling.text(self.own, self.lms))])
+    /// Compares the [`fingerprint`] of Quorate's feedback with the comment in Moodle.
+    fn comment_action(&self, feedback: Hash) -> CommentAction {
+        let blank = fingerprint("");
+        let recorded = self.last.map(|last| last.feedback).filter(|recorded| *recorded != 0);
+        let is_delivered = recorded.unwrap_or(blank) == feedback;
+        let is_shown = self.is_informative && !self.entry.hides_comment;
+        let shown = is_shown.then(|| fingerprint(&self.entry.comment));
+
+        let is_replaceable = self.is_fresh && is_shown && [Some(blank), recorded].contains(&shown);
+        if !is_replaceable {
+            return if is_delivered || shown == Some(feedback) {
+                CommentAction::Leave
+            } else if self.is_fresh && is_shown {
+                CommentAction::Foreign
+            } else {
+                CommentAction::Unseen
+            };
+        }
+        if shown == Some(feedback) {
+            CommentAction::Optional
+        } else if is_delivered && !self.entry.grade.is_empty() {
+            // The grade has arrived, so a teacher has deleted the feedback that came with it.
+            CommentAction::Leave
+        } else {
+            CommentAction::Write
+        }
     }
 }
 
@@ -92,48 +131,97 @@ pub struct ExportPlan<'a> {
     pub(crate) log: ExportLog,
     /// One for each student.
     pub(crate) rows: Vec<PlannedRow<'a>>,
+    pub(crate) listed: Listed,
+    /// True if nothing is known to have been exported for this LMS.
+    is_first: bool,
     /// The reason why nothing can be exported.
     pub(crate) error: Option<String>,
 }
 
 impl Gradebook {
-    /// Plans an export, once all rows are graded.
+    /// Plans an export, once all rows are graded and the [time is set](Self::set_time).
     #[must_use]
     pub fn plan_export(&self, lms: Lms) -> ExportPlan<'_> {
-        let maximum = self.other_maximum().filter(|it| it.scaling == Some(Scaling::Scale));
-        let rows = self.exportable_rows().map(|row| PlannedRow {
-            row,
-            grade: match maximum {
-                Some(maximum) => row.final_grade().map(|it| it.scaled(maximum.own, maximum.lms)),
-                None => row.final_grade(),
-            },
-            feedback: self.feedback_hash(row, lms),
-            last: self.last_exported(row, lms),
-            action: Action::Withhold,
-            is_overwritten: false,
-        });
         let log = ExportLog::read(&self.decisions);
-        let mut plan = ExportPlan { book: self, lms, log, rows: rows.collect(), error: None };
-        plan.error = plan.maximum_error().or_else(|| plan.title_error());
+        let mut rows =
+            Vec::from_iter(self.exportable_rows().map(|row| self.plan_row(row, lms, &log)));
+
+        // An older download may list students who have left.
+        let rank = |row: &PlannedRow<'_>| (row.entry.column, row.is_fresh, row.entry.recency(&log));
+        let highest = rows.iter().map(rank).max();
+        let latest = rows.iter().filter(|row| Some(rank(row)) == highest).map(|row| &row.entry);
+        let listed = Listed::new(self, &Vec::from_iter(latest));
+
+        if let Some(OtherMaximum { own, lms, scaling: Some(Scaling::Scale) }) = listed.other_maximum
+        {
+            for row in &mut rows {
+                row.grade = row.grade.map(|grade| grade.scaled(own, lms));
+            }
+        }
+        let error = listed.error(self, lms, rows.iter().filter_map(|row| row.grade).max());
+        let is_first = rows.iter().all(|row| row.last.is_none());
+        let mut plan = ExportPlan { book: self, lms, log, rows, listed, is_first, error };
         if plan.error.is_none() {
-            let is_first = plan.rows.iter().all(|row| row.last.is_none());
             for index in 0..plan.rows.len() {
-                plan.rows[index].action = plan.classify(&plan.rows[index], is_first);
+                plan.rows[index].action = plan.classify(&plan.rows[index]);
             }
         }
         plan
     }
 
-    pub(crate) fn feedback_hash(&self, row: &Row, lms: Lms) -> Hash {
-        if lms == Lms::Moodle { hash(&self.feedback(row)) } else { 0 }
+    /// The LMS from which the rosters come. Moodle is the default.
+    #[must_use]
+    pub fn likely_lms(&self) -> Lms {
+        self.exportable_rows().find_map(|row| row.lms.system).unwrap_or(Lms::Moodle)
     }
 
-    fn last_exported(&self, row: &Row, lms: Lms) -> Option<Exported> {
+    /// Returns a row whose action is yet to be decided.
+    fn plan_row<'a>(&self, row: &'a Row, lms: Lms, log: &ExportLog) -> PlannedRow<'a> {
+        let entries = row.lms_entries.iter().filter_map(|entry| self.entries[*entry].lms.as_ref());
+        let mut entries = Vec::from_iter(entries);
+        entries.retain(|entry| entry.system.is_none_or(|system| system == lms));
+        let is_fresh = |entry: &&LmsEntry| {
+            entry.system == Some(lms)
+                && entry.recency(log) == LATEST
+                && entry.download.is_some_and(|download| self.recent.contains(&download.input))
+        };
+        let position = |entry: &LmsEntry| entry.download.map(|download| download.position);
+        let first_fresh = entries.iter().copied().filter(is_fresh).filter_map(position).min();
+        if first_fresh.is_some() {
+            // A fresh download replaces the older ones. After a reload, it can have a newer one.
+            entries.retain(|entry| entry.recency(log) == LATEST && position(entry) >= first_fresh);
+        }
+
+        let entry = LmsEntry::merge(&entries, log);
+        let last = self.last_exported(row, lms);
+        let is_informative = entry.column == GradeColumn::Found
+            && last.is_none_or(|last| entry.recency(log) > last.number);
+        let mut planned = PlannedRow {
+            row,
+            entry,
+            is_fresh: first_fresh.is_some(),
+            is_informative,
+            grade: row.final_grade(),
+            last,
+            action: Action::Withhold,
+            comment: CommentAction::Leave,
+            is_overwritten: false,
+        };
+        if lms == Lms::Moodle {
+            planned.comment = planned.comment_action(fingerprint(&self.feedback(row)));
+        }
+        planned
+    }
+
+    fn filed_for(&self, row: &Row, topic: Topic, lms: Lms) -> impl Iterator<Item = &Filed> {
+        let item = lms.item();
+        let all = self.folders[row.case.0].filed.iter();
+        all.filter(move |filed| filed.subject.topic == topic && filed.subject.item == item)
+    }
+
+    pub(crate) fn last_exported(&self, row: &Row, lms: Lms) -> Option<Exported> {
         let mut exports = Vec::new();
-        for filed in &self.folders[row.case.0].filed {
-            if filed.subject.topic != Topic::Exported || filed.subject.item != lms.item() {
-                continue;
-            }
+        for filed in self.filed_for(row, Topic::Exported, lms) {
             // A grade that went to a namesake or to a wrong ID may not have reached this student.
             let person = &filed.subject.target.person;
             let has_other_id = person.account(lms.name()).is_none()
@@ -157,168 +245,88 @@ impl Gradebook {
         let person = row.student.map(|student| self.class.students[student].source.person());
         Target::new(None, person.unwrap_or_default())
     }
+}
 
-    pub(crate) fn downloads(&self) -> impl Iterator<Item = Download> {
-        self.entries.iter().filter_map(|entry| entry.lms.as_ref()?.download)
-    }
-
-    /// Returns the students in the most recent downloads. An older one may list some who have left.
-    fn recently_listed(&self) -> Vec<&Row> {
-        let log = ExportLog::read(&self.decisions);
-        let recency = |row: &Row| (row.lms.column, row.lms.recency(&log));
-        let highest = self.exportable_rows().map(recency).max();
-        self.exportable_rows().filter(|row| Some(recency(row)) == highest).collect()
-    }
-
-    /// The LMS's maximum or scale. Without a download, it is the one that the teacher last saw.
-    fn lms_maximum(&self) -> String {
-        let shown = join(self.recently_listed().into_iter().map(|row| &row.lms.maximum));
-        let seen = self.decisions.get(SCALING).and_then(|text| text.split(' ').nth(1));
-        if shown.is_empty() { seen.unwrap_or_default().to_owned() } else { shown }
+impl ExportPlan<'_> {
+    /// Returns both maximums if they differ.
+    #[must_use]
+    pub const fn other_maximum(&self) -> Option<OtherMaximum> {
+        self.listed.other_maximum
     }
 
     /// True if a download or an earlier choice shows the LMS's maximum.
     #[must_use]
-    pub fn knows_lms_maximum(&self) -> bool {
-        !self.lms_maximum().is_empty()
+    pub fn knows_maximum(&self) -> bool {
+        !self.listed.maximum.is_empty()
     }
 
-    /// Returns both maximums if they differ.
+    /// True if the gradebook or its spreadsheets record an export for this LMS.
     #[must_use]
-    pub fn other_maximum(&self) -> Option<OtherMaximum> {
-        let own = self.total();
-        let lms = Points::parse(&self.lms_maximum()).filter(|lms| *lms != own)?;
-        let is_chosen = |it: &Scaling| self.decisions.get(SCALING) == Some(&it.text(own, lms));
-        let scaling = [Scaling::Scale, Scaling::Keep].into_iter().find(is_chosen);
-        Some(OtherMaximum { own, lms, scaling })
-    }
-}
-
-impl ExportPlan<'_> {
-    fn maximum_error(&self) -> Option<String> {
-        let Self { book, .. } = self;
-        let (language, text) = (book.language, book.lms_maximum());
-        if text.contains(SEPARATOR) {
-            return Some(tr!(
-                language,
-                "The downloads disagree about the maximum grade: {values}. Remove the outdated \
-                 one.",
-                values = excerpt(&text)
-            ));
-        }
-        if !text.is_empty() && Points::parse(&text).is_none() {
-            return Some(tr!(
-                language,
-                "The LMS uses the scale “{scale}”, but Quorate gives points. Change the scale \
-                 in the LMS, and add a fresh download.",
-                scale = excerpt(&text)
-            ));
-        }
-
-        let OtherMaximum { own, lms, scaling } = book.other_maximum()?;
-        let is_too_high = self.rows.iter().any(|row| row.grade > Some(lms));
-        let [own_text, lms_text] = [own, lms].map(|points| points.to_string());
-        match scaling {
-            None => Some(tr!(
-                language,
-                "The maximum grade is {lms} in the LMS, but {own} in the assignment. Choose \
-                 whether to scale the grades or to keep the points.",
-                lms = lms_text,
-                own = own_text
-            )),
-            Some(Scaling::Scale) if own.min(lms) == Points::ZERO => {
-                Some(tr!(language, "Grades cannot be scaled if a maximum is 0.").to_owned())
-            }
-            Some(Scaling::Keep) if self.lms == Lms::Moodle && is_too_high => Some(tr!(
-                language,
-                "Moodle would skip the grades above {lms}. Scale the grades, or raise its maximum.",
-                lms = lms_text
-            )),
-            Some(_) => None,
-        }
+    pub const fn follows_export(&self) -> bool {
+        !self.is_first
     }
 
-    /// The title of the grade column in Canvas, which ends with the assignment's number.
-    pub(crate) fn canvas_title(&self) -> Option<String> {
-        let rows = self.book.recently_listed();
-        let titles = distinct(rows.iter().map(|row| &*row.lms.title).filter(|it| !it.is_empty()));
-        (!titles.is_empty()).then(|| titles.join(SEPARATOR))
-    }
-
-    /// Canvas finds a column's assignment by a number in parentheses, or else by its exact title.
-    fn title_error(&self) -> Option<String> {
-        if self.lms != Lms::Canvas {
-            return None;
-        }
-        let (language, own) = (self.book.language, self.book.title());
-        let suffix = own.strip_suffix(')').and_then(|title| title.rsplit_once('('));
-        let has_number = suffix.is_some_and(|(_, number)| number.parse::<u64>().is_ok());
-        match self.canvas_title() {
-            Some(title) if title.matches(SEPARATOR).count() > own.matches(SEPARATOR).count() => {
-                Some(tr!(
-                    language,
-                    "Several Canvas columns have this assignment's title: {titles}. Use a \
-                     download that has only one of them.",
-                    titles = excerpt(&title)
-                ))
-            }
-            None if has_number || escape_formulas(own) != own => Some(tr!(
-                language,
-                "Canvas would not find the assignment by the title “{title}”. Add a download of \
-                 its gradebook.",
-                title = own
-            )),
-            _ => None,
-        }
-    }
-
-    /// `is_first` is true if nothing has been exported for this LMS.
-    fn classify(&self, planned: &PlannedRow<'_>, is_first: bool) -> Action {
-        let PlannedRow { row, last, feedback, .. } = *planned;
-        let Some(grade) = planned.grade.filter(|_| !row.lms.is_unassigned()) else {
+    fn classify(&self, planned: &PlannedRow<'_>) -> Action {
+        let PlannedRow { row, entry, last, .. } = planned;
+        let Some(grade) = planned.grade.filter(|_| !entry.is_unassigned()) else {
             return if row.is_excused { Action::Skip } else { Action::Withhold };
         };
-        if row.lms.is_locked {
-            return Action::Hold(HoldReason::Locked);
-        }
-
-        // An outdated download still shows what happened after this student's own export.
-        let recency = row.lms.recency(&self.log);
-        let is_informative =
-            row.lms.column == GradeColumn::Found && last.is_none_or(|last| recency > last.number);
-        let shown = is_informative.then_some(row.lms.grade.as_str());
+        let shown = planned.is_informative.then_some(entry.grade.as_str());
         let exported = last.and_then(|last| last.grade);
         let is_equal = shown.map_or(exported == Some(grade), |shown| is_points(shown, grade));
-        let is_feedback_exported = last.map(|last| last.feedback == feedback);
-        let has_other_comment = match self.lms {
-            Lms::Canvas => false,
-            Lms::Moodle if is_informative && !row.lms.hides_comment => {
-                self.book.changes_moodle_comment(row)
+        let reason = match shown {
+            _ if entry.is_locked => HoldReason::Locked,
+            _ if is_equal && planned.comment != CommentAction::Write => return Action::Skip,
+            Some(_) if entry.may_be_cleared => HoldReason::Differs,
+            Some("") if last.is_some() => HoldReason::Cleared,
+            Some("") | None => HoldReason::Unseen,
+            Some(shown) if is_equal || exported.is_some_and(|last| is_points(shown, last)) => {
+                HoldReason::Unseen
             }
-            Lms::Moodle => is_feedback_exported == Some(false),
+            Some(_) => HoldReason::Differs,
         };
+        let mut kept = self.book.filed_for(row, Topic::Kept, self.lms);
+        let is_kept = kept
+            .any(|filed| !filed.is_doubtful && is_points(filed.text(&self.book.decisions), grade));
 
-        match shown {
-            _ if is_equal && !has_other_comment => return Action::Skip,
-            _ if is_equal && is_feedback_exported == Some(true) => {
-                return Action::Hold(HoldReason::CommentEdited);
+        match reason {
+            HoldReason::Unseen if is_kept && !is_equal && planned.is_fresh => {
+                Action::Keep(HoldReason::Differs)
             }
-            Some(_) if row.lms.may_be_cleared => return Action::Hold(HoldReason::Differs),
-            Some("") if last.is_some() => return Action::Hold(HoldReason::Cleared),
-            Some("") | None => {}
-            Some(shown) if is_equal || exported.is_some_and(|it| is_points(shown, it)) => {}
-            Some(_) => return Action::Hold(HoldReason::Differs),
+            HoldReason::Unseen if planned.is_fresh => Action::Write,
+            _ if is_kept => Action::Keep(reason),
+            HoldReason::Unseen if self.is_new(planned) && self.log.doubt.is_none() => Action::Write,
+            _ => Action::Hold(reason),
         }
+    }
 
+    /// True if the LMS is unlikely to have a grade, provided that the log has every export.
+    pub(crate) fn is_new(&self, PlannedRow { row, last, .. }: &PlannedRow<'_>) -> bool {
         // Missing work is where a teacher enters a grade or an excuse in the LMS itself.
         let is_decided = row.total_override.is_some()
             || Ruling::parse(&self.book.decided(row, Decision::Ruling)) == Some(Ruling::Accept);
-        let is_new = last.is_none() && !is_equal && !self.log.is_incomplete;
-        if recency == FRESH || (is_new && (row.is_submission() || (is_decided && is_first))) {
-            Action::Write
-        } else {
-            Action::Hold(HoldReason::Unseen)
+        last.is_none() && (row.is_submission() || (is_decided && self.is_first))
+    }
+
+    /// Returns what to pass to [`Gradebook::restore`] if the teacher answers that the gradebook
+    /// knows of every export.
+    #[must_use]
+    pub fn dismiss_doubt(&self) -> Decisions {
+        Decisions::from([ExportLog { doubt: None, ..ExportLog::read(&self.book.decisions) }.pair()])
+    }
+
+    /// Returns what to store in order to keep the LMS's grade for as long as Quorate has `grade`.
+    /// Without a grade, it withdraws that decision.
+    pub(crate) fn keep(&self, row: &Row, grade: Option<Points>) -> Decisions {
+        let earlier = self.book.filed_for(row, Topic::Kept, self.lms);
+        let earlier = earlier.filter(|filed| !filed.is_doubtful);
+        let mut changes =
+            Decisions::from_iter(earlier.map(|filed| (filed.key.clone(), String::new())));
+        if let Some(grade) = grade {
+            let subject = Subject::new(Topic::Kept, self.book.student_target(row), self.lms.item());
+            changes.insert(subject.key(), grade.to_string());
         }
+        changes
     }
 
     /// Also writes the held grades with these [keys](crate::HeldGrade::key).
@@ -330,32 +338,39 @@ impl ExportPlan<'_> {
         self
     }
 
-    /// Returns a plan that writes the last export's rows again, apart from any that have changed.
+    /// Returns a plan that writes the last export's grades again, apart from any that have changed.
     /// There is none once a fresh download shows whether they have arrived.
     #[must_use]
     pub fn repeating(mut self) -> Option<Self> {
         let number = self.rows.iter().filter_map(|row| Some(row.last?.number)).max()?;
-        if self.error.is_some() || self.rows.iter().any(|it| it.row.lms.recency(&self.log) == FRESH)
-        {
+        if self.error.is_some() || self.rows.iter().any(|row| row.is_fresh) {
             return None;
         }
         for row in &mut self.rows {
-            let current = Exported { number, grade: row.grade, feedback: row.feedback };
-            let is_repeated = row.grade.is_some() && row.last == Some(current);
-            row.action = if is_repeated { Action::Write } else { Action::Skip };
+            let is_open = row.grade.is_some() && !matches!(row.action, Action::Keep(_));
+            row.action = Action::Skip;
             row.is_overwritten = false;
+            if let Some(last) = &mut row.last
+                && is_open
+                && last.number == number
+                && last.grade == row.grade
+            {
+                row.action = Action::Write;
+                // The feedback has not arrived either, so a later export must send it.
+                last.feedback = 0;
+            }
         }
         let has_rows = self.written().next().is_some();
         has_rows.then_some(self)
     }
 
-    /// Returns the rows in the file, with their grades.
+    /// Returns the rows in the files, with their grades.
     pub(crate) fn written(&self) -> impl Iterator<Item = (&PlannedRow<'_>, Points)> {
-        let rows = self.rows.iter().filter(|it| it.action == Action::Write || it.is_overwritten);
+        let rows = self.rows.iter().filter(|row| row.action == Action::Write || row.is_overwritten);
         rows.filter_map(|row| Some((row, row.grade?)))
     }
 
-    /// Returns what to store and to pass to [`Gradebook::restore`] when the file is handed out.
+    /// Returns what to store and to pass to [`Gradebook::restore`] when the files are handed out.
     #[must_use]
     pub fn record(&self) -> Decisions {
         if self.written().next().is_none() {
@@ -365,10 +380,19 @@ impl ExportPlan<'_> {
         let numbers = self.rows.iter().filter_map(|row| Some(row.last?.number));
         log.latest = numbers.fold(log.latest, u32::max);
         log.add(self.book.downloads().map(|download| download.hash));
-        let pairs = self.written().map(|(PlannedRow { row, grade, feedback, .. }, _)| {
-            let exported = Exported { number: log.latest, grade: *grade, feedback: *feedback };
-            exported.pair(self.lms, self.book.student_target(row))
-        });
-        pairs.chain([log.pair()]).collect()
+
+        let mut changes = Decisions::from([log.pair()]);
+        for (&PlannedRow { row, grade, last, comment, .. }, _) in self.written() {
+            let feedback = match comment {
+                CommentAction::Write | CommentAction::Optional => {
+                    fingerprint(&self.book.feedback(row))
+                }
+                _ => last.map_or(0, |last| last.feedback),
+            };
+            let exported = Exported { number: log.latest, grade, feedback };
+            changes.extend([exported.pair(self.lms, self.book.student_target(row))]);
+            changes.extend(self.keep(row, None));
+        }
+        changes
     }
 }

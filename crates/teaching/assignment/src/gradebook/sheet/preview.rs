@@ -3,14 +3,17 @@
 use quorate_core::{Language, Text, phrase, text, tr};
 use serde::Serialize;
 
-use super::feedback::{comparable, visible};
-use super::plan::{Action, ExportPlan, HoldReason, PlannedRow};
+use super::feedback::visible;
+use super::plan::{Action, CommentAction, ExportPlan, HoldReason, PlannedRow};
 use crate::error::excerpt;
 use crate::gradebook::grade::book::Gradebook;
-use crate::gradebook::model::exports::Lms;
+use crate::gradebook::model::decisions::Decisions;
+use crate::gradebook::model::exports::{Doubt, Lms};
 use crate::gradebook::model::identity::single_line;
-use crate::gradebook::model::lms::{FRESH, GradeColumn, is_points};
+use crate::gradebook::model::lms::{GradeColumn, is_points};
 use crate::gradebook::model::row::Row;
+use crate::gradebook::read::columns::participant_column;
+use crate::gradebook::read::lms::has_unreadable_date;
 use crate::points::Points;
 
 /// A comparison of an export with the roster. Each student is in exactly one of the counts.
@@ -30,7 +33,13 @@ pub struct ExportPreview {
     pub changes: Vec<Change>,
     /// The final grades that are exported only after a decision, whether or not it has been made.
     pub held: Vec<HeldGrade>,
-    /// The number of students in the file.
+    /// The final grades in place of which the teacher keeps the LMS's. They count as unchanged.
+    #[serde(skip)]
+    pub kept: Vec<HeldGrade>,
+    /// Why the gradebook cannot know whether it was exported, if that holds any grade.
+    #[serde(skip)]
+    pub doubt: Option<String>,
+    /// The number of students in the files.
     pub rows: usize,
     /// The reason why nothing can be exported.
     pub error: Option<String>,
@@ -59,6 +68,15 @@ pub struct HeldGrade {
     /// Selects it in [`ExportPlan::overwriting`].
     #[serde(skip)]
     pub key: String,
+    /// The index of the gradebook's row.
+    #[serde(skip)]
+    pub row: usize,
+    /// True if `lms` is from a fresh download.
+    #[serde(skip)]
+    pub is_fresh: bool,
+    /// Passing these to [`Gradebook::restore`] keeps the LMS's grade, or withdraws that decision.
+    #[serde(skip)]
+    pub changes: Decisions,
 }
 
 /// An existing grade or comment that an export replaces.
@@ -87,60 +105,46 @@ pub enum ChangedField {
 }
 
 impl ExportPreview {
+    /// The number of withheld students whose grade is final, but held.
+    #[must_use]
+    pub fn held_count(&self) -> usize {
+        self.held.iter().filter(|held| !held.is_overwritten).count()
+    }
+
     /// Describes the counts.
     #[must_use]
     pub fn text(&self) -> Text {
         text!(
-            "Grades for the LMS: {new} new, {unchanged} unchanged, {changed} changed, {withheld} \
-             withheld.",
+            "Grades for the LMS: {new} new, {unchanged} unchanged, {changed} changed, {held} held, \
+             {open} not final.",
             new = self.new,
             unchanged = self.unchanged,
             changed = self.changed,
-            withheld = self.withheld
+            held = self.held_count(),
+            open = self.withheld - self.held_count()
         )
     }
 }
 
 impl HeldGrade {
-    /// Describes both grades, without naming the student.
+    /// Describes the three grades, without naming the student.
     #[must_use]
     pub fn describe(&self, language: Language) -> String {
+        let none = tr!(language, "none" as grade);
+        let exported = self.exported.map_or(none.to_owned(), |grade| grade.to_string());
+        let shown = if self.lms.is_empty() { none.to_owned() } else { excerpt(&self.lms) };
+        let lms = match self.reason {
+            HoldReason::Unseen => tr!(language, "unknown without a fresh download").to_owned(),
+            HoldReason::Locked => {
+                tr!(language, "locked or overridden in Moodle's gradebook").to_owned()
+            }
+            HoldReason::Differs | HoldReason::Cleared if self.is_fresh => shown,
+            HoldReason::Differs | HoldReason::Cleared => {
+                tr!(language, "{shown} in an old download")
+            }
+        };
         let grade = self.grade.to_string();
-        let exported = self.exported.map(|grade| grade.to_string());
-        match (self.reason, exported) {
-            (HoldReason::Differs, _) => {
-                tr!(
-                    language,
-                    "The LMS has {lms}, and Quorate has {grade}.",
-                    lms = excerpt(&self.lms)
-                )
-            }
-            (HoldReason::Cleared, _) => tr!(
-                language,
-                "The LMS has no grade, although one was exported. Quorate has {grade}."
-            ),
-            (HoldReason::Locked, _) => tr!(
-                language,
-                "The grade is locked or overridden in Moodle's gradebook. Quorate has {grade}."
-            ),
-            (HoldReason::CommentEdited, _) => tr!(
-                language,
-                "Both have {grade}, but Moodle's comment is not the one that was exported."
-            ),
-            (HoldReason::Unseen, Some(exported)) if exported == grade => tr!(
-                language,
-                "The feedback has changed since {grade} was exported. No fresh download shows the \
-                 LMS's grade."
-            ),
-            (HoldReason::Unseen, Some(exported)) => tr!(
-                language,
-                "Quorate exported {exported}, and now has {grade}. No fresh download shows the \
-                 LMS's grade."
-            ),
-            (HoldReason::Unseen, None) => {
-                tr!(language, "Quorate has {grade}. No fresh download shows the LMS's grade.")
-            }
-        }
+        tr!(language, "Last exported: {exported}. LMS: {lms}. Quorate: {grade}.")
     }
 }
 
@@ -162,55 +166,99 @@ impl Change {
 }
 
 impl ExportPlan<'_> {
-    /// Describes what the file changes in the LMS, and what it leaves alone.
+    /// Describes what the files change in the LMS, and what they leave alone.
     #[must_use]
     pub fn preview(&self) -> ExportPreview {
         let error = self.error.clone();
         let mut preview = ExportPreview { compared: true, error, ..ExportPreview::default() };
         for planned in &self.rows {
-            preview.held.extend(held_grade(planned));
             match planned.action {
+                Action::Write => {}
                 Action::Skip => preview.unchanged += 1,
-                Action::Hold(_) | Action::Withhold if !planned.is_overwritten => {
-                    preview.withheld += 1;
+                Action::Withhold => preview.withheld += 1,
+                Action::Keep(reason) => {
+                    preview.unchanged += 1;
+                    preview.kept.extend(self.held_grade(planned, reason));
                 }
-                _ => {}
+                Action::Hold(reason) => {
+                    preview.withheld += usize::from(!planned.is_overwritten);
+                    preview.held.extend(self.held_grade(planned, reason));
+                }
             }
         }
         for (planned, grade) in self.written() {
             self.add_changes(planned, grade, &mut preview);
         }
+        preview.doubt = self.doubt().map(str::to_owned);
         preview.notes = self.notes(&preview);
         preview.compared &= preview.held.iter().all(|held| held.reason != HoldReason::Unseen);
         preview
     }
 
-    /// Lists the students in the file.
-    #[must_use]
-    pub fn students(&self) -> String {
-        self.names(&|_| true).unwrap_or_default()
+    fn held_grade(&self, planned: &PlannedRow<'_>, reason: HoldReason) -> Option<HeldGrade> {
+        let PlannedRow { row, grade, last, action, is_overwritten, is_fresh, .. } = *planned;
+        let account =
+            row.student_key.as_ref().filter(|key| row.student_id.is_empty() && **key != row.name);
+        Some(HeldGrade {
+            id: account.unwrap_or(&row.student_id).clone(),
+            name: row.name.clone(),
+            reason,
+            lms: planned.entry.grade.clone(),
+            exported: last.and_then(|last| last.grade),
+            grade: grade?,
+            is_overwritten,
+            key: planned.key(),
+            row: self.book.rows.element_offset(row)?,
+            is_fresh,
+            changes: self.keep(row, grade.filter(|_| action != Action::Keep(reason))),
+        })
     }
 
-    fn names(&self, is_listed: &dyn Fn(&Row) -> bool) -> Option<String> {
-        let rows = self.written().map(|(planned, _)| planned.row).filter(|row| is_listed(row));
-        let names =
-            rows.map(|row| if row.name.is_empty() { row.label() } else { row.name.clone() });
-        let names = Vec::from_iter(names).join(tr!(self.book.language, "; "));
-        Some(names).filter(|names| !names.is_empty())
+    fn doubt(&self) -> Option<&'static str> {
+        let mut unseen =
+            self.rows.iter().filter(|row| row.action == Action::Hold(HoldReason::Unseen));
+        let language = self.book.language;
+        Some(match self.log.doubt.filter(|_| unseen.any(|row| self.is_new(row)))? {
+            Doubt::Unlogged => tr!(
+                language,
+                "This gradebook is from Quorate 1.10 or earlier, which did not record its exports."
+            ),
+            Doubt::Copied => tr!(
+                language,
+                "This gradebook was restored from a backup or a spreadsheet, which cannot show \
+                 whether its grades were exported afterward."
+            ),
+        })
+    }
+
+    /// Lists the students in the files.
+    #[must_use]
+    pub fn students(&self) -> String {
+        self.names(self.written().map(|(planned, _)| planned)).unwrap_or_default()
+    }
+
+    fn names<'a>(&self, rows: impl Iterator<Item = &'a PlannedRow<'a>>) -> Option<String> {
+        let names = Vec::from_iter(rows.map(|PlannedRow { row, .. }| {
+            if row.name.is_empty() { row.label() } else { row.name.clone() }
+        }));
+        (!names.is_empty()).then(|| names.join(tr!(self.book.language, "; ")))
     }
 
     fn add_changes(&self, planned: &PlannedRow<'_>, grade: Points, preview: &mut ExportPreview) {
-        let row = planned.row;
-        let change = |field, old: &str, new| {
-            let (id, name) = (row.student_id.clone(), row.name.clone());
-            Change { id, name, field, old: old.to_owned(), new }
+        let PlannedRow { row, entry, .. } = planned;
+        let change = |field, old: &str, new| Change {
+            id: row.student_id.clone(),
+            name: row.name.clone(),
+            field,
+            old: old.to_owned(),
+            new,
         };
         preview.rows += 1;
-        preview.compared &= row.lms.recency(&self.log) == FRESH;
+        preview.compared &= planned.is_fresh;
         let old = match planned.action {
             Action::Hold(HoldReason::Locked) => "?",
             Action::Hold(HoldReason::Unseen) if planned.last.is_some() => "?",
-            _ => &row.lms.grade,
+            _ => &entry.grade,
         };
         if old.is_empty() {
             preview.new += 1;
@@ -220,76 +268,105 @@ impl ExportPlan<'_> {
             preview.changed += 1;
             preview.changes.push(change(ChangedField::Grade, old, grade.to_string()));
         }
-
-        let old = visible(&row.lms.comment);
-        if self.lms == Lms::Moodle && !old.is_empty() && self.book.changes_moodle_comment(row) {
-            let new = visible(&self.book.moodle_comment(row));
+        let old = visible(&entry.comment);
+        if planned.comment == CommentAction::Write && !old.is_empty() {
+            let new = visible(&self.book.feedback(row));
             preview.changes.push(change(ChangedField::Comment, &old, new));
         }
     }
 
     fn notes(&self, preview: &ExportPreview) -> Vec<String> {
-        let (book, language) = (self.book, self.book.language);
+        let language = self.book.language;
         let mut notes = Vec::new();
-        if preview.rows == 0 {
-            notes.extend(self.error.is_none().then(|| tr!(language, "Nothing to upload.").into()));
-            return notes;
+        if preview.rows == 0 && self.error.is_none() {
+            notes.push(tr!(language, "Nothing to upload.").to_owned());
         }
         if !preview.compared {
             let note = tr!(
                 language,
-                "New grades may replace grades that are already in the LMS. To check, add its \
-                 current gradebook or grading worksheet."
+                "New grades may replace grades that are already in the LMS. To check, add a \
+                 gradebook or grading worksheet that you have just downloaded from it."
             );
             notes.push(note.to_owned());
         }
-        if self.lms == Lms::Canvas {
-            return notes;
+        if self.lms == Lms::Moodle {
+            notes.extend(self.comment_notes());
+            notes.extend(self.upload_notes());
         }
+        notes
+    }
 
-        let has_typed_text =
-            |row: &Row| comparable(&book.moodle_comment(row)) != comparable(&book.feedback(row));
-        if let Some(students) = self.names(&has_typed_text) {
+    /// Names the students who get Quorate's grade without its feedback.
+    fn comment_notes(&self) -> Vec<String> {
+        let language = self.book.language;
+        let graded = self.rows.iter().filter(|row| {
+            let is_current =
+                matches!(row.action, Action::Write | Action::Skip) || row.is_overwritten;
+            is_current && row.grade.is_some()
+        });
+        let mut notes = Vec::new();
+        let count = graded.clone().filter(|row| row.comment == CommentAction::Unseen).count();
+        if count > 0 {
             notes.push(tr!(
                 language,
-                "These students keep the text that was typed in Moodle, but not its links or \
-                 formatting: {students}."
+                "The feedback for {count} student is left out, because it might replace a comment \
+                 in Moodle. To export it, add a fresh download that has the comments."
+                    | "The feedback for {count} students is left out, because it might replace \
+                       comments in Moodle. To export it, add a fresh download that has the \
+                       comments."
             ));
         }
-        if let Some(students) = self.names(&|row| row.lms.is_locked) {
+        if let Some(students) =
+            self.names(graded.filter(|row| row.comment == CommentAction::Foreign))
+        {
+            notes.push(tr!(
+                language,
+                "These students keep their comment in Moodle instead of Quorate's current \
+                 feedback, because it has text that this gradebook did not export: {students}. \
+                 Update it there."
+            ));
+        }
+        notes
+    }
+
+    fn upload_notes(&self) -> Vec<String> {
+        let language = self.book.language;
+        let columns = &self.book.columns;
+        let written = || self.written().map(|(planned, _)| planned);
+        let mut notes = Vec::new();
+        if self.file_count() > 1 {
+            let note = tr!(
+                language,
+                "Upload both files. The second has no comment column, so that its students keep \
+                 their comments."
+            );
+            notes.push(note.to_owned());
+        }
+        if let Some(students) = self.names(written().filter(|row| row.entry.is_locked)) {
             notes.push(tr!(
                 language,
                 "These exported grades are locked or overridden in Moodle: {students}. A worksheet \
                  upload skips them, but grade import replaces an override."
             ));
         }
-        // The option is quoted from Moodle's language packs.
-        let advice = tr!(
-            language,
-            "When you upload the grades, select “Allow updating records that have been modified \
-             more recently in Moodle than in the spreadsheet.” Otherwise, Moodle can skip students \
-             without a warning."
-        );
-        notes.push(advice.to_owned());
+
+        // The option turns off Moodle's own protection against edits since the download.
+        let is_rejected = |row: &&PlannedRow<'_>| {
+            let predates_own_export = row.last.is_some() && !row.is_informative;
+            (predates_own_export && participant_column(columns).is_some())
+                || has_unreadable_date(columns, &row.cells(columns))
+        };
+        if let Some(students) = self.names(written().filter(is_rejected)) {
+            // The option is quoted from Moodle's language packs.
+            notes.push(tr!(
+                language,
+                "When you upload the grades, select “Allow updating records that have been \
+                 modified more recently in Moodle than in the spreadsheet.” Otherwise, Moodle \
+                 takes these students' rows for outdated, and skips them: {students}."
+            ));
+        }
         notes
     }
-}
-
-fn held_grade(planned: &PlannedRow<'_>) -> Option<HeldGrade> {
-    let PlannedRow { row, grade, last, action, is_overwritten, .. } = *planned;
-    let Action::Hold(reason) = action else { return None };
-    let account =
-        row.student_key.as_ref().filter(|key| row.student_id.is_empty() && **key != row.name);
-    Some(HeldGrade {
-        id: account.unwrap_or(&row.student_id).clone(),
-        name: row.name.clone(),
-        reason,
-        lms: row.lms.grade.clone(),
-        exported: last.and_then(|last| last.grade),
-        grade: grade?,
-        is_overwritten,
-        key: planned.key(),
-    })
 }
 
 impl Gradebook {

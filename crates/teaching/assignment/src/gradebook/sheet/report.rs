@@ -173,11 +173,7 @@ impl Gradebook {
             if !is_free_text(task) {
                 undecided = tr!(self.language, "Automatic score");
             }
-            let title = match (&task.activity, &task.questions[..]) {
-                (None, [only]) => &only.question.text,
-                _ => &task.title,
-            };
-            line.subject = format!("{}. {}", item + 1, excerpt(title));
+            line.subject = format!("{}. {}", item + 1, excerpt(&self.item_title(item)));
         }
         line.subject.extend(decision.and_then(|decision| decision_title(decision, self.language)));
         if let Some(row) = row {

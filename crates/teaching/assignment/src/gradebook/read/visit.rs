@@ -1,0 +1,30 @@
+//! Keeps track of the inputs that show the LMS as it is now.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::input::Input;
+use crate::ancestry::Hash;
+
+/// How long a download stays fresh, in milliseconds.
+const FRESH_MS: u64 = 60 * 60 * 1000;
+
+/// The inputs that were added since the page loaded or the command started. It is never stored, so
+/// nothing is fresh after a reload. Times are in milliseconds since 1970.
+#[derive(Clone, Default)]
+pub struct Visit {
+    /// When each input was written, by its [hash](Input::hash).
+    written: BTreeMap<Hash, u64>,
+}
+
+impl Visit {
+    /// Takes note of an input whose file was last written at `modified`.
+    pub fn add(&mut self, input: &Input, modified: u64, now: u64) {
+        self.written.insert(input.hash(), modified.min(now));
+    }
+
+    /// Returns the hashes of the inputs that are less than an hour old.
+    pub(crate) fn recent(&self, now: u64) -> BTreeSet<Hash> {
+        let recent = self.written.iter().filter(|(_, written)| now.abs_diff(**written) < FRESH_MS);
+        recent.map(|(input, _)| *input).collect()
+    }
+}

@@ -1,0 +1,123 @@
+//! Cases that few random sequences reach.
+
+use super::super::classes::Dice;
+use super::course::{Act, Decision, id};
+use super::lms::Fault;
+use super::steps::{Edit, Roster, Sequence, question};
+use super::{Checked, OTHER_CHECKS};
+
+impl Sequence {
+    /// Takes a step, and checks every invariant.
+    fn then(&mut self, step: impl FnOnce(&mut Self)) {
+        self.course.time += 1;
+        step(self);
+        for other in 0..OTHER_CHECKS {
+            self.check(other).unwrap_or_else(|error| panic!("{error}\n{}", self.log.join("\n")));
+        }
+    }
+
+    /// Adds an attempt of the first student that gives every question the same answer.
+    fn then_submit(&mut self, answer: usize) {
+        self.then(|sequence| {
+            let questions = sequence.course.questions.iter();
+            let answers = questions.map(|question| (question.id, (question.wording, Some(answer))));
+            sequence.submit_as(0, id(0), answers.collect());
+            let link = sequence.links.last().expect("a link").clone();
+            sequence.desk.files.push((format!("link-{}.txt", sequence.course.time), link));
+        });
+    }
+
+    fn then_decide(&mut self, student: usize, acts: &[Act]) {
+        self.then(|sequence| {
+            let attempt = sequence.course.counted(student);
+            let round = acts.iter().map(|act| Decision { student, attempt, act: act.clone() });
+            sequence.decide(round.collect(), false).unwrap_or_else(|error| panic!("{error}"));
+        });
+    }
+}
+
+fn start(roster: Roster) -> Sequence {
+    let mut sequence = Sequence::with(roster, true, Dice::new(0));
+    sequence.then_submit(0);
+    sequence
+}
+
+#[test]
+fn disputed_id_stays_disputed_on_another_computer() {
+    let mut sequence = start(Roster::Mistaken);
+    sequence.then(Sequence::continue_with_export);
+    sequence.then(|sequence| sequence.set_roster(Roster::Correct));
+    sequence.then(Sequence::continue_with_export);
+    sequence.then(|sequence| sequence.import_again(0));
+    sequence.then(Sequence::continue_with_export);
+}
+
+#[test]
+fn score_carries_over_only_to_a_known_answer() {
+    let mut sequence = start(Roster::Correct);
+    sequence.then_decide(0, &[Act::Score { question: 0, points: 4 }]);
+    sequence.then(|sequence| {
+        sequence.course.questions.insert(0, question(2, true));
+        sequence.republish(Edit::Structure);
+    });
+    sequence.then_decide(0, &[Act::Score { question: 2, points: 1 }]);
+    sequence.then_decide(0, &[Act::Score { question: 1, points: 3 }]);
+    sequence.then(Sequence::continue_with_export);
+    sequence.then_submit(0);
+    sequence.then_submit(1);
+}
+
+#[test]
+fn cleared_override_confirms_nothing() {
+    let mut sequence = start(Roster::Correct);
+    sequence.then_decide(0, &[Act::Ignore, Act::Override(Some(1))]);
+    for points in [Some(2), Some(0), None] {
+        sequence.then_decide(0, &[Act::Override(points)]);
+        sequence.then(Sequence::continue_with_export);
+    }
+    sequence.then(|sequence| sequence.import_again(0));
+}
+
+#[test]
+fn clearing_the_override_of_one_namesake_keeps_that_of_the_other() {
+    for (overridden, cleared) in [(4, 5), (5, 4)] {
+        let mut sequence = start(Roster::Names);
+        sequence.then_decide(overridden, &[Act::Override(Some(2))]);
+        sequence.then(|sequence| sequence.reorder_roster(&[5, 0, 1, 2, 3, 4]));
+        sequence.then_decide(cleared, &[Act::Override(Some(1))]);
+        sequence.then(|sequence| sequence.reorder_roster(&[0, 4, 1, 5, 2, 3]));
+        sequence.then_decide(cleared, &[Act::Override(None)]);
+    }
+}
+
+/// Exports a regrade after the steps that expose a fault, and after a random edit in the LMS.
+fn regrade(fault: Fault, is_faulty: bool, seed: u64) -> Checked {
+    let mut sequence = start(Roster::Correct);
+    sequence.then_decide(0, &[Act::Override(Some(3))]);
+    sequence.fault = is_faulty.then_some(fault);
+    sequence.dice = Dice::new(seed);
+    if fault == Fault::DismissesDoubt {
+        sequence.restore_older_backup(0)?;
+        return sequence.export(0, false, true);
+    }
+    sequence.export(0, false, true)?;
+    if fault != Fault::ForgetsExports {
+        sequence.download(0);
+        if fault == Fault::KeepsVisit { sequence.reload() } else { sequence.wait() }
+    }
+    sequence.edit_in_lms(0);
+    sequence.then_decide(0, &[Act::Override(Some(4))]);
+    sequence.export(0, false, true)
+}
+
+#[test]
+fn faults_of_the_page_violate_the_model() {
+    for fault in
+        [Fault::ForgetsExports, Fault::KeepsVisit, Fault::StopsClock, Fault::DismissesDoubt]
+    {
+        let is_noticed =
+            |seed: &u64| regrade(fault, true, *seed).is_err_and(|error| error.starts_with("9:"));
+        let seed = (0..100).find(is_noticed).unwrap_or_else(|| panic!("{fault:?}"));
+        assert_eq!(regrade(fault, false, seed), Ok(()));
+    }
+}
