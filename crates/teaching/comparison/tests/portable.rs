@@ -3,7 +3,7 @@
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{NodeId, Operation, Status};
 use quorate_scenario::{decode, link, readable_script};
-use quorate_simulator::{ClientOperation, SESSIONS_MAX, Timeline, Timestamp, World};
+use quorate_simulator::{Client, ClientOperation, SESSIONS_MAX, Timeline, Timestamp, World};
 
 use crate::common::{play, scenario};
 
@@ -75,7 +75,7 @@ fn errors_quote_the_word() {
 }
 
 fn requests(world: &World) -> Vec<ClientOperation> {
-    let mut requests = Vec::from_iter(world.clients().iter().flat_map(|client| client.requests()));
+    let mut requests = Vec::from_iter(world.clients().iter().flat_map(Client::requests));
     requests.sort_by_key(|request| request.arrived);
     requests
 }

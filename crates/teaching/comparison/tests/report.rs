@@ -2,11 +2,12 @@
 
 use std::fmt::Write;
 
-use quorate_comparison::{Figure, RowRun, Value};
+use quorate_comparison::{Figure, RowResult, RowRun, Value};
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Key, NodeId, Operation, Outcome, Tick};
 use quorate_simulator::{
-    Action, ClientOperation, Detail, EventKind, RandomStream, Record, Run, StreamId, Timestamp,
+    Action, Client, ClientOperation, Detail, EventKind, RandomStream, Record, Run, StreamId,
+    Timestamp,
 };
 use quorate_test_tiers::seeds;
 
@@ -90,12 +91,7 @@ fn history(run: &Run) -> Vec<Entry> {
         success: it.acknowledgment(),
         end: it.waited_until(world.now()).expect("every client waits after a probe"),
     };
-    world
-        .clients()
-        .iter()
-        .flat_map(|client| client.requests())
-        .map(|request| entry(&request))
-        .collect()
+    world.clients().iter().flat_map(Client::requests).map(|request| entry(&request)).collect()
 }
 
 fn is_read(entry: &Entry) -> bool {
@@ -214,11 +210,25 @@ fn check_figures(script: &str) -> Run {
         );
     }
 
+    let outage =
+        all.iter().filter_map(|client| requests(&[*client], false).stall_until_end()).min();
+    check_counts(&result, &history, &record, outage, script);
+    if let Some(changes) = Figure::LeaderChanges.value(&result, None) {
+        assert_eq!(changes, Value::Number(leader_changes(&record)), "{script}");
+    }
+    run
+}
+
+fn check_counts(
+    result: &RowResult,
+    history: &[Entry],
+    record: &Record,
+    outage: Option<Tick>,
+    script: &str,
+) {
     let count = |applies: &dyn Fn(&Entry) -> bool| {
         history.iter().filter(|entry| applies(entry)).count() as u64
     };
-    let outage =
-        all.iter().filter_map(|client| requests(&[*client], false).stall_until_end()).min();
     let window = 4_500 * MILLISECOND..8 * SECOND;
     let responses = count(&|entry| entry.success.is_some_and(|(time, _)| window.contains(&time)));
     let sent = record
@@ -245,16 +255,8 @@ fn check_figures(script: &str) -> Run {
             (responses > 0).then(|| (10.0 * messages as f64 / responses as f64).round() as u64),
         ),
     ] {
-        assert_eq!(
-            figure.value(&result, None),
-            expected.map(Value::Number),
-            "{figure:?}: {script}"
-        );
+        assert_eq!(figure.value(result, None), expected.map(Value::Number), "{figure:?}: {script}");
     }
-    if let Some(changes) = Figure::LeaderChanges.value(&result, None) {
-        assert_eq!(changes, Value::Number(leader_changes(&record)), "{script}");
-    }
-    run
 }
 
 /// The number of times that a node began to lead after the first request had arrived.
