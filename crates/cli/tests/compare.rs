@@ -28,7 +28,7 @@ fn each_rows_link_gives_run_the_same_clients() {
         assert_keys(&row["spread"]["longest_wait"], &["min", "median", "max"]);
         assert_eq!(
             row["faults"][0],
-            json!({ "time": 4_000_000, "action": "isolate west", "nodes": ["E"] })
+            json!({ "time": 5_000_000, "action": "isolate west", "nodes": ["E"] })
         );
         let run =
             parse_json_output(&quorate(&["run", string(&row["link"]), "--json"]), &["clients"]);

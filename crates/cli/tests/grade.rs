@@ -286,7 +286,7 @@ fn free_text_scores_are_imported_only_with_the_scores_option() {
         std::fs::write(&path, content).expect("a writable file");
         path
     };
-    let file = "version = 1\ntitle = 'Essay'\n[[item]]\nquestion = 'Why?'\ntype = 'text'";
+    let file = "version = 1\nid = 'e'\ntitle = 'Essay'\n[[item]]\nquestion = 'Why?'\ntype = 'text'";
     let file = write("essay.toml", file);
     let url = stdout(&quorate(&["link", &file, "--base-url", "https://example.org/"]));
     let mut submission = Submission::new(&StudentCopy::read(&url).expect("a valid link"));

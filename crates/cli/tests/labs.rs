@@ -120,7 +120,9 @@ fn write(name: &str, text: &str) -> String {
 
 /// Grades one submission per program for a lab item worth 12 points. Returns the final grades.
 fn class_grades(name: &str, item: &str, programs: &[String], options: &[&str]) -> Value {
-    let file = write(name, &format!("version = 1\ntitle = 'Lab'\n[[item]]\npoints = 12\n{item}"));
+    let definition =
+        format!("version = 1\nid = 'lab'\ntitle = 'Lab'\n[[item]]\npoints = 12\n{item}");
+    let file = write(name, &definition);
     let copy = StudentCopy::read(&stdout(&quorate(&["link", &file]))).expect("a valid link");
     let links = programs.iter().enumerate().map(|(student, code)| {
         let mut submission = Submission::new(&copy);
