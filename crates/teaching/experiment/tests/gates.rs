@@ -101,6 +101,18 @@ fn fixed_timeouts_split_votes_until_timers_drift() {
 }
 
 #[test]
+fn the_papers_times_are_shown_only_for_the_papers_network() {
+    let published = |settings: &[(&str, &str)]| {
+        let settings = [&[("ranges", "150..300"), ("trials", "10")], settings].concat();
+        let table = run_experiment("raft-election", &settings);
+        table.get(&table.rows[0], "published_p50")
+    };
+    assert!(published(&[]).is_some());
+    assert_eq!(published(&[("delay", "20000..30000")]), None);
+    assert_eq!(published(&[("disk", "0..0")]), None);
+}
+
+#[test]
 #[ignore = "takes a minute without optimization"]
 fn reproduces_the_published_values_of_figure_16() {
     let table = run_experiment("raft-election", &[("trials", "1000")]);
