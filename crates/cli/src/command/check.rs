@@ -219,8 +219,11 @@ fn print_verdict(
 ) {
     let language = globals.language;
     if !globals.quiet {
-        let steps = counts::steps(diagnosis.steps);
-        let summary = format!("{} · {steps}", history.counts(language));
+        let summary = match diagnosis.steps {
+            // The zone test needs no search.
+            0 => history.counts(language),
+            steps => format!("{} · {}", history.counts(language), counts::steps(steps)),
+        };
         explanation::paragraph(style::DIM, &summary, out);
         if history.summary.doubt(diagnosis.search_verdict) == Some(Doubt::UncheckedResults) {
             explanation::hint(
