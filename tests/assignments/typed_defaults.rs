@@ -35,11 +35,12 @@ solution = "350 cut A-BCDE"
 "#;
 
 /// The student link of release 1.11.0.
-const LINK: &str = "quorate-a1.eNptUbtuwzAM_BVCsxs4jwKFl6JTf6BAhziDIjExEVlyJTqJG_jfS9lpkaGTfXck70jdFFlVKR46tE8\
-    WD7p3nFShmNihCB9ZgAehDTbzx6gtWsHE2CZVbW_zoKVQXSAvtdWmUF89Jqbg54pfpKqbOpGfjPHK2S5_KvXZkGkgh\
-    gtcNHF6FSX2Ui6dIWpGWNY-6gODX4NZw1XgOcG33td-VZYldDHsEdZlWftNxpSCy21vtX_JGL2tvRrH3Vjc864e8q4\
-    LpQ3TmXjICU2fOLT5L5lIHf8X4xlMOcVYyvQDRbECdGjylrWXIJD0IBwl4AbBoVwtLuAdGTQkNMHbOzm3oV3MbcegH\
-    azu2kw5akksA0ScDgkm6tRAp_uE8kJOjGwMHZjQDXMW44I5QYh_I-b9C3XWkfS083Y35nP8AA94rKY.end";
+const LINK: &str = "\
+    quorate-a1.eNptUbtuwzAM_BVCsxs4jwKFl6JTf6BAhziDIjExEVlyJTqJG_jfS9lpkaGTfXck70jdFFlVKR46tE8WD\
+    7p3nFShmNihCB9ZgAehDTbzx6gtWsHE2CZVbW_zoKVQXSAvtdWmUF89Jqbg54pfpKqbOpGfjPHK2S5_KvXZkGkghgtcN\
+    HF6FSX2Ui6dIWpGWNY-6gODX4NZw1XgOcG33td-VZYldDHsEdZlWftNxpSCy21vtX_JGL2tvRrH3Vjc864e8q4LpQ3Tm\
+    XjICU2fOLT5L5lIHf8X4xlMOcVYyvQDRbECdGjylrWXIJD0IBwl4AbBoVwtLuAdGTQkNMHbOzm3oV3MbcegHazu2kw5a\
+    kksA0ScDgkm6tRAp_uE8kJOjGwMHZjQDXMW44I5QYh_I-b9C3XWkfS083Y35nP8AA94rKY.end";
 
 #[test]
 fn an_assignment_with_typed_defaults_keeps_its_link_and_its_scores() {

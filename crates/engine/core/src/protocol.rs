@@ -162,8 +162,8 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
         None
     }
 
-    /// How `node` can be made the first leader. Returns `None` if it cannot lead, or if the protocol
-    /// has no leader to place.
+    /// How `node` can be made the first leader. Returns `None` if it cannot lead, or if the
+    /// protocol has no leader to place.
     fn head_start(_node: NodeId, _parameters: &Parameters, _nodes: usize) -> Option<HeadStart> {
         None
     }

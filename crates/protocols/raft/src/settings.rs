@@ -21,7 +21,8 @@ quorate_core::settings! {
         ).following_delay();
     /// The heartbeat interval.
     heartbeat_interval: Tick =
-        Parameter::milliseconds("heartbeat", phrase!("Heartbeat interval"), 1..=5_000, 50).following_delay();
+        Parameter::milliseconds("heartbeat", phrase!("Heartbeat interval"), 1..=5_000, 50)
+            .following_delay();
     /// The maximum number of entries per message.
     max_batch_size: u64 =
         Parameter::count("batch", phrase!("Maximum entries per message"), 1..=1_024, 64);
@@ -72,7 +73,9 @@ quorate_core::settings! {
         Parameter::choice("reads", phrase!("Read mode"), ReadMode::CHOICES, 0).fixed();
     /// The lease duration, measured on the granting voter's clock.
     lease: Tick =
-        Parameter::milliseconds("lease", phrase!("Lease duration"), 10..=10_000, 150).fixed().following_delay();
+        Parameter::milliseconds("lease", phrase!("Lease duration"), 10..=10_000, 150)
+            .fixed()
+            .following_delay();
     /// The maximum clock drift in percent. Randomized tests inject up to 20% drift.
     max_drift_percent: u64 =
         Parameter::count("drift", phrase!("Maximum clock drift (%)"), 20..=50, 20).fixed();

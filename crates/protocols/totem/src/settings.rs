@@ -9,7 +9,9 @@ quorate_core::settings! {
     guarantee: Guarantee =
         Parameter::choice("guarantee", phrase!("Delivery guarantee"), Guarantee::CHOICES, 2);
     /// The token timeout for a two-node cluster (Corosync's `token`).
-    token: Tick = Parameter::milliseconds("token", phrase!("Token loss timeout"), 10..=60_000, 200).following_delay();
+    token: Tick =
+        Parameter::milliseconds("token", phrase!("Token loss timeout"), 10..=60_000, 200)
+            .following_delay();
     /// The amount added to the token timeout for each processor after the second (Corosync's
     /// `token_coefficient`).
     token_per_node: Tick =
@@ -20,10 +22,13 @@ quorate_core::settings! {
             40,
         ).following_delay();
     /// The interval between Join messages.
-    join: Tick = Parameter::milliseconds("join", phrase!("Join interval"), 5..=60_000, 50).following_delay();
+    join: Tick =
+        Parameter::milliseconds("join", phrase!("Join interval"), 5..=60_000, 50)
+            .following_delay();
     /// The interval between Announce messages (Corosync's `merge`).
     announce: Tick =
-        Parameter::milliseconds("announce", phrase!("Announce interval"), 20..=5_000, 200).following_delay();
+        Parameter::milliseconds("announce", phrase!("Announce interval"), 20..=5_000, 200)
+            .following_delay();
     /// The maximum number of broadcasts per token rotation.
     window: u32 =
         Parameter::count("window", phrase!("Window size (broadcasts per rotation)"), 1..=1_000, 50);

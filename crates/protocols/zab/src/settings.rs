@@ -5,7 +5,8 @@ use quorate_core::{Parameter, Tick, phrase};
 quorate_core::settings! {
     /// `tickTime`: the length of a tick.
     tick: Tick =
-        Parameter::milliseconds("tick", phrase!("Tick length (tickTime)"), 10..=5_000, 100).following_delay();
+        Parameter::milliseconds("tick", phrase!("Tick length (tickTime)"), 10..=5_000, 100)
+            .following_delay();
     /// `initLimit`: the timeout for discovery and synchronization, in ticks.
     init_limit: u32 = Parameter::count(
         "initlimit",

@@ -65,8 +65,8 @@ fn explain_refusal(refused: &Action, scenario: &Scenario, language: Language) ->
     match refused {
         Action::Fire { node, .. } => tr!(
             language,
-            "a comparison cannot use “{action}”, because each protocol has its own timers; to place \
-             the leader, write “0 leader {node}”"
+            "a comparison cannot use “{action}”, because each protocol has its own timers; to \
+             place the leader, write “0 leader {node}”"
         ),
         _ => tr!(
             language,

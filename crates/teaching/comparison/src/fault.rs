@@ -24,7 +24,8 @@ pub struct Fault {
 }
 
 impl Fault {
-    /// Returns `None` for any other event, and for an action of a client or one that sets the scene.
+    /// Returns `None` for any other event, and for an action of a client or one that sets the
+    /// scene.
     pub(crate) fn of_event(event: &Event, world: &World, sites: &Sites) -> Option<Self> {
         let EventKind::Action(action) = &event.kind else { return None };
         let time = event.timestamp.tick;

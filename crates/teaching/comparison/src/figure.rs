@@ -58,7 +58,8 @@ pub enum Figure {
 /// The value of a figure. `Never` sorts last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Value {
-    /// A time in microseconds, a count, or the tenths of a figure that [has one](Figure::has_decimal).
+    /// A time in microseconds, a count, or the tenths of a figure that [has
+    /// one](Figure::has_decimal).
     Number(u64),
     /// A wait that did not end before the run did.
     Never,
@@ -183,8 +184,8 @@ impl Figure {
             || Self::SECONDARY.contains(&self)
     }
 
-    /// Its value for all clients, or for the region with this index. Returns `None` if it is unknown
-    /// or does not apply.
+    /// Its value for all clients, or for the region with this index. Returns `None` if it is
+    /// unknown or does not apply.
     #[must_use]
     pub fn value(self, result: &RowResult, region: Option<usize>) -> Option<Value> {
         match region {

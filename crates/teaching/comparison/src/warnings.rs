@@ -110,7 +110,8 @@ fn about_seeds(spread: &Spread, first: &RowResult, language: Language) -> Vec<St
     if spread.unfair_starts > 0 && about_start(first, language).is_none() {
         warnings.push(tr!(
             language,
-            "with {count} of {total} seeds, the first request found another leader, or no working leader or ring",
+            "with {count} of {total} seeds, the first request found another leader, or no \
+             working leader or ring",
             count = spread.unfair_starts
         ));
     }

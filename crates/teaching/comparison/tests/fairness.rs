@@ -16,7 +16,8 @@ fn the_placed_leader_leads_every_row_for_any_seed() {
     for seed in seeds(3, 30) {
         for (index, site) in (0..).zip(["america", "europe", "asia"]) {
             let script = format!(
-                "raft n3 c3 d1 ~ vs multi-paxos ~ vs zab ~ {CONTINENTS} ~ 0 leader {site} ~ 3s probe rate 30 ~ 4s end"
+                "raft n3 c3 d1 ~ vs multi-paxos ~ vs zab ~ {CONTINENTS} ~ 0 leader {site} \
+                 ~ 3s probe rate 30 ~ 4s end"
             );
             let compared = compare_with_seed(&script, seed);
             for (row, result) in compared.results.iter().enumerate() {

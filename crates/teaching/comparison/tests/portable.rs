@@ -131,7 +131,8 @@ fn arrivals_are_a_poisson_process_with_the_given_mix() {
 fn a_request_that_finds_no_free_session_queues_and_its_wait_counts() {
     let script = |end| {
         format!(
-            "raft n3 c1 w0 d1 ~ 0 leader A ~ 1s pause all ~ 1s probe rate 300 ~ 3s probe off ~ 3s resume all ~ {end} end"
+            "raft n3 c1 w0 d1 ~ 0 leader A ~ 1s pause all ~ 1s probe rate 300 ~ 3s probe off \
+             ~ 3s resume all ~ {end} end"
         )
     };
     let stuck = play(&script("2999ms"));
@@ -165,7 +166,8 @@ fn rewinding_a_probe_over_lossy_tcp_gives_the_same_digest() {
 
 #[test]
 fn a_probe_and_a_leader_keep_their_meaning_in_a_link() {
-    let script = "raft n3 c2\n0 site west BCY\n0 leader west\n2s probe rate 500 timeout 1s keys 100 reads 90%";
+    let script = "raft n3 c2\n0 site west BCY\n0 leader west\n2s probe rate 500 timeout 1s keys \
+        100 reads 90%";
     assert!(
         link(&scenario(script))
             .ends_with("~0.leader.west~2000.probe.rate.500.reads.900.keys.100.timeout.1000")

@@ -10,7 +10,8 @@ use crate::common::{compare, compare_with_seed, play, scenario};
 fn a_loss_costs_two_round_trips_and_each_further_one_twice_as_much() {
     for (delay, timeout) in [(1, 10), (20, 80)] {
         let run = play(&format!(
-            "anti-entropy n2 c1 w0 d{delay} k0 ~ 0 loss X-AB 30% oneway ~ 1s probe 1s timeout 60s ~ 100s end"
+            "anti-entropy n2 c1 w0 d{delay} k0 ~ 0 loss X-AB 30% oneway \
+             ~ 1s probe 1s timeout 60s ~ 100s end"
         ));
         let operations = run.world().clients()[0].operations().iter();
         let answered = operations.filter(|operation| !operation.has_timed_out);
@@ -56,7 +57,8 @@ fn total_loss_is_noticed_no_sooner_than_a_cut() {
 #[test]
 fn one_percent_loss_does_not_depose_a_leader_with_frequent_heartbeats() {
     for seed in 1..=5 {
-        let script = "raft n5 c3 d1-2 heartbeat=10 transport=tcp ~ vs raft transport=datagram ~ 2s probe 300 ~ 3s net loss 1% ~ 12s end";
+        let script = "raft n5 c3 d1-2 heartbeat=10 transport=tcp ~ vs raft transport=datagram \
+            ~ 2s probe 300 ~ 3s net loss 1% ~ 12s end";
         assert_eq!(
             compare_with_seed(script, seed).number(0, Figure::LeaderChanges),
             0,

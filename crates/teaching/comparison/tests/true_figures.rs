@@ -22,7 +22,8 @@ fn overlapping_requests_expose_small_quorums() {
 fn more_load_does_not_change_a_regions_latency() {
     let writes = |interval| {
         let script = format!(
-            "raft n5 c3 d1 ~ vs zab ~ {REGIONS} ~ 3s probe {interval} reads 50% ~ 15s probe off ~ 17s end"
+            "raft n5 c3 d1 ~ vs zab ~ {REGIONS} ~ 3s probe {interval} reads 50% \
+             ~ 15s probe off ~ 17s end"
         );
         compare(&script).by_region(0, Figure::WriteP50)
     };
@@ -99,7 +100,8 @@ fn lost_increments_are_not_zero_lost_writes() {
 #[test]
 fn a_violation_names_the_broken_assumption() {
     let compared = compare(
-        "multi-paxos n3 c3 d1 transport=datagram ~ vs zab ~ 2s probe 300 ~ 4s block AB-C ~ 12s probe off ~ 14s end",
+        "multi-paxos n3 c3 d1 transport=datagram ~ vs zab ~ 2s probe 300 ~ 4s block AB-C \
+         ~ 12s probe off ~ 14s end",
     );
     let warnings = compared.table().warnings(0);
     assert!(
@@ -121,7 +123,8 @@ fn a_lying_disk_voids_the_promise() {
 fn leader_changes_and_messages_are_counted() {
     let script = |fault| {
         format!(
-            "raft n3 c1 d1 heartbeat=100 ~ vs zab ~ vs totem ~ 2s probe rate 20 reads 0% {fault} ~ 12s probe off ~ 14s end"
+            "raft n3 c1 d1 heartbeat=100 ~ vs zab ~ vs totem \
+             ~ 2s probe rate 20 reads 0% {fault} ~ 12s probe off ~ 14s end"
         )
     };
     let healthy = compare(&script(""));

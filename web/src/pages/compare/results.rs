@@ -189,7 +189,9 @@ fn all_figures(table: &Table<'_>) -> Html {
                                     <th scope="row">
                                         { heading(figure.heading().as_str(language), site) }
                                     </th>
-                                    { for (0..rows.len()).map(|row| figure_cell(table.cell(row, *region, figure))) }
+                                    { for (0..rows.len()).map(|row| {
+                                        figure_cell(table.cell(row, *region, figure))
+                                    }) }
                                 </tr>
                             }
                         }

@@ -148,7 +148,8 @@ fn probe_duration(words: &mut Cursor<'_, '_>) -> Result<Tick, BoxedError> {
         ErrorDetail::invalid(
             phrase!("duration"),
             text!(
-                "use at least 1ms, as in “probe 300ms” or “probe rate 50 timeout 1s”, or “probe off”"
+                "use at least 1ms, as in “probe 300ms” or “probe rate 50 timeout 1s”, or “probe \
+                 off”"
             ),
         )
     };

@@ -19,7 +19,8 @@ pub enum Wait {
     Never,
 }
 
-/// The waits for the reads, or for the writes, of some clients. A figure is `None` if it is unknown.
+/// The waits for the reads, or for the writes, of some clients. A figure is `None` if it is
+/// unknown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Waits {
     /// The number of requests.

@@ -15,7 +15,9 @@ quorate_core::settings! {
         Parameter::choice("exchange", phrase!("Reconciliation method"), Exchange::CHOICES, 1);
     /// The length of a cycle.
     period: Tick =
-        Parameter::milliseconds("period", phrase!("Cycle length"), 10..=10_000, 200).fixed().following_delay();
+        Parameter::milliseconds("period", phrase!("Cycle length"), 10..=10_000, 200)
+            .fixed()
+            .following_delay();
     /// Whether cycles are synchronous.
     timing: Timing = Parameter::choice("timing", phrase!("Timing"), Timing::CHOICES, 0);
     /// The number of cycles between exchanges when anti-entropy runs as a backup for direct mail or
@@ -30,7 +32,8 @@ quorate_core::settings! {
         Parameter::count("queue", phrase!("Queue capacity per recipient"), 1..=64, 4);
     /// The mail retransmission interval.
     retry_interval: Tick =
-        Parameter::milliseconds("retry", phrase!("Retransmission interval"), 10..=60_000, 500).following_delay();
+        Parameter::milliseconds("retry", phrase!("Retransmission interval"), 10..=60_000, 500)
+            .following_delay();
     /// The maximum age of an update on the recent update list.
     recent_window: Tick =
         Parameter::milliseconds("window", phrase!("Recent update window"), 10..=600_000, 4_000)

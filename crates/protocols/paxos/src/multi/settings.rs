@@ -21,7 +21,8 @@ quorate_core::settings! {
         ).following_delay();
     /// The heartbeat interval.
     heartbeat_interval: Tick =
-        Parameter::milliseconds("heartbeat", phrase!("Heartbeat interval"), 1..=5_000, 50).following_delay();
+        Parameter::milliseconds("heartbeat", phrase!("Heartbeat interval"), 1..=5_000, 50)
+            .following_delay();
     /// The window α: a leader may propose up to this many slots beyond its last executed slot.
     window: u64 =
         Parameter::count("window", phrase!("Pipeline window α (slots)"), 1..=4_096, 8).fixed();
@@ -38,7 +39,9 @@ quorate_core::settings! {
         Parameter::choice("reads", phrase!("Read mode"), ReadMode::CHOICES, 0).fixed();
     /// The duration of the lease that a follower grants with each heartbeat response.
     lease: Tick =
-        Parameter::milliseconds("lease", phrase!("Lease duration"), 10..=10_000, 150).fixed().following_delay();
+        Parameter::milliseconds("lease", phrase!("Lease duration"), 10..=10_000, 150)
+            .fixed()
+            .following_delay();
     /// The maximum clock drift in percent. It must be at least 20, because randomized tests inject
     /// up to 20% drift.
     max_drift_percent: u64 =
