@@ -271,7 +271,7 @@ impl<'a> Painter<'a> {
             let font = Font { is_bold: cell.is_anomaly, ..VALUE_FONT };
             let class = if cell.is_anomaly { "is-anomaly" } else { "is-dim" };
             let shape = text(class, x, self.y + LANE_PITCH / 2.0, font, "end", &cell.value);
-            self.shapes.push(self.figure_link(row, Figure::StaleReads, shape));
+            self.shapes.push(self.figure_link(row, Figure::StaleReads, &cell.value, shape));
             height += LANE_PITCH;
         }
         for (figure, failure) in table.failures(row) {
@@ -283,7 +283,7 @@ impl<'a> Painter<'a> {
                 "end",
                 &failure,
             );
-            self.shapes.push(self.figure_link(row, figure, shape));
+            self.shapes.push(self.figure_link(row, figure, &failure, shape));
             height += LANE_PITCH;
         }
         height
@@ -339,14 +339,15 @@ impl<'a> Painter<'a> {
                 self.y += 2.0 * PLAY_RADIUS;
             }
             let shape = text("is-anomaly", x, self.y + 9.0, HEADING_FONT, "start", &failure);
-            self.shapes.push(self.figure_link(row, figure, shape));
+            self.shapes.push(self.figure_link(row, figure, &failure, shape));
             x += width + MARGIN;
         }
         self.y += LINE + 4.0;
     }
 
-    /// Links an anomaly to the operation that shows it.
-    fn figure_link(&self, row: usize, figure: Figure, shape: Shape) -> Shape {
+    /// Links an anomaly to the operation that shows it. The link's name contains `value`, the
+    /// shape's text, so that speech input can address it.
+    fn figure_link(&self, row: usize, figure: Figure, value: &str, shape: Shape) -> Shape {
         let Table { comparison, results, language, .. } = self.picture.table;
         let anomaly = results[row].anomalies.iter().find(|anomaly| figure.shows(anomaly));
         let time = anomaly.and_then(ClientAnomaly::time);
@@ -356,7 +357,6 @@ impl<'a> Painter<'a> {
             "{name}, {figure}: {value}. Open the run at {time}",
             name = comparison.rows[row].name(language),
             figure = figure.heading().as_str(language),
-            value = self.picture.table.cell(row, None, figure).value,
             time = format_duration(time)
         );
         self.link(row, time, Some(&name), shape)
