@@ -9,7 +9,7 @@ use crate::sharing::{CAPTURE_DOWNLOADS, download};
 use crate::simulator::run_fragment;
 
 /// A short run, because the page also runs it with 19 more seeds.
-const SHORT: &str = "#/compare?s=1.raft.n3.c2.d1-2~vs.anti-entropy~1000.probe.300\
+const SHORT: &str = "#/compare?s=1.raft.n3.c2.d1-2~vs.anti-entropy~1000.probe.100\
                      ~2000.isolate.leader~3000.heal~4000.probe.off~5000.end";
 const PROBED: &str = "zab n3 c2 w0 transport=tcp\n1s probe 300\n3s end";
 
@@ -83,9 +83,18 @@ fn a_comparison_is_shared_embedded_and_exported() {
 
 #[test]
 fn a_scenario_that_cannot_be_compared_opens_in_the_editor() {
-    let page = PageBuilder::new("#/compare?s=1.raft.n3.c1~10.fire.A.election~9000.end").open();
+    let page =
+        PageBuilder::new("#/compare?s=1.raft.n3.c1~vs.raft.n5~10.fire.A.election~9000.end").open();
     assert!(page.select(".compare-page [role=alert]").text().contains("fire A election"));
     page.find("textbox", "Script");
+}
+
+#[test]
+fn a_single_run_is_compared_without_the_actions_that_only_its_protocol_has() {
+    let page = open(PageBuilder::new("#/compare?s=1.raft.n3.c1~10.fire.A.election~4000.end"));
+    let text = page.select(".compare-page").text();
+    let (_, omitted) = text.split_once("leaves out").expect("the page lists what it omits");
+    assert!(omitted.lines().next().is_some_and(|line| line.contains("fire A election")), "{text}");
 }
 
 #[test]
