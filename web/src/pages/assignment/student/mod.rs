@@ -156,8 +156,10 @@ fn OpenedAssignment(OpenedAssignmentProps { work, copy }: &OpenedAssignmentProps
     }
     let progress = work.slot().get();
     let has_content = use_task_needs(progress.as_ref().map(|progress| progress.copy.clone()));
-    // The student must not submit while other work of theirs waits to be merged.
-    let must_merge = !work_storage::keys(parcels::is_own_parcel).is_empty();
+    // The student must not submit while other work of theirs waits to be merged. Work without an
+    // owner counts too, or the download after the first claim would close their dialog.
+    let must_merge =
+        !work_storage::keys(parcels::is_own_parcel).is_empty() || students::has_unclaimed_work();
     let has_importer = use_chunk(must_merge.then_some(UiChunk::Assignments), Priority::Visible);
     let can_import = use_needs(must_merge.then(builtin_content));
     let Some(progress) = progress.filter(|_| has_content && has_importer && can_import) else {
