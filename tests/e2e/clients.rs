@@ -72,6 +72,7 @@ fn a_comparison_is_shared_embedded_and_exported() {
     let (name, svg) = download(&page, "Save SVG");
     assert_eq!(name, "comparison.svg");
     assert!(svg.contains("client timeout") && !svg.contains("href"), "{svg}");
+    assert!(!svg.contains("ranges over"), "{svg}");
     assert_eq!(download(&page, "Save PNG").0, "comparison.png");
     let code = page.find("textbox", "Embed").property("value").unwrap_or_default();
     let source = code.split('"').nth(1).expect("the code has a source").replace("&amp;", "&");
@@ -91,7 +92,7 @@ fn a_scenario_that_cannot_be_compared_opens_in_the_editor() {
 
 #[test]
 fn a_single_run_is_compared_without_the_actions_that_only_its_protocol_has() {
-    let page = open(PageBuilder::new("#/compare?s=1.raft.n3.c1~10.fire.A.election~4000.end"));
+    let page = open(PageBuilder::new("#/compare?s=1.raft.n3.c1~10.fire.A.election~5000.end"));
     let text = page.select(".compare-page").text();
     let (_, omitted) = text.split_once("leaves out").expect("the page lists what it omits");
     assert!(omitted.lines().next().is_some_and(|line| line.contains("fire A election")), "{text}");

@@ -73,7 +73,9 @@ impl Picture<'_> {
         (0..table.results.len()).for_each(|row| painter.row(row));
         painter.legend();
         if self.url.is_none() {
-            painter.paragraph("is-dim", SMALL_FONT, &table.conditions());
+            // The picture shows one seed, and no ranges.
+            let conditions = Table { spreads: &[], ..*table }.conditions();
+            painter.paragraph("is-dim", SMALL_FONT, &conditions);
             painter.paragraph("is-dim", SMALL_FONT, model_limits(table.language));
         }
         let size = Size::new(self.width, painter.y + MARGIN / 2.0);
