@@ -11,28 +11,37 @@ fn play(script: &str) -> World {
     run.world().clone()
 }
 
+/// Crashes one node, and then cuts, blocks or heals the links between random groups.
+fn random_partitions(seed: u64, count: u16) -> String {
+    let mut draws = RandomStream::new(seed, StreamId::Faults);
+    let mut script = format!("rumor n{count} c0\n1 crash {}", draws.node(count));
+    for _ in 0..draws.between(1, 3) {
+        let mut nodes = Vec::from_iter((0..count).map(NodeId::new));
+        draws.shuffle(&mut nodes);
+        // A node that is in neither group keeps its links to both.
+        let left_out = draws.index(2);
+        nodes.truncate(nodes.len() - left_out);
+        let (left, right) = nodes.split_at(1 + draws.index(nodes.len() - 1));
+        let [left, right] = [left, right].map(|side| Group::new(side.iter().copied()));
+        let verb = ["cut", "cut", "block", "heal"][draws.index(4)];
+        script += &format!("\n2 {verb} {left}-{right}");
+    }
+    script
+}
+
 #[test]
 fn sides_match_their_definitions_for_any_seed() {
     for seed in quorate_test_tiers::seeds(200, 2_000) {
-        let mut draws = RandomStream::new(seed, StreamId::Faults);
         // Cuts between large groups are stored in another way.
-        let count = if seed % 10 == 0 { 150 } else { 6 };
-        let mut script = format!("rumor n{count} c0~1 crash {}", draws.node(count));
-        for _ in 0..draws.between(1, 3) {
-            let mut nodes = Vec::from_iter((0..count).map(NodeId::new));
-            draws.shuffle(&mut nodes);
-            nodes.truncate(nodes.len() - draws.index(2));
-            let (left, right) = nodes.split_at(1 + draws.index(nodes.len() - 1));
-            let [left, right] = [left, right].map(|side| Group::new(side.iter().copied()));
-            let verb = ["cut", "cut", "block", "heal"][draws.index(4)];
-            script += &format!("\n2 {verb} {left}-{right}");
-        }
+        let count: u16 = if seed % 10 == 0 { 150 } else { 6 };
+        let script = random_partitions(seed, count);
         let world = play(&script);
 
         let running = world.running_nodes();
         let is_cut =
             |from, to| !running.contains(&from) || !running.contains(&to) || world.is_cut(from, to);
         let mut sides = components(count.into(), &is_cut);
+        // The crashed node has no links, so it is a component of its own.
         sides.retain(|side| running.contains(&side[0]));
         assert_eq!(world.running_sides(), sides, "{script}");
 

@@ -72,6 +72,13 @@ fn scenario_section(text: &str) -> &str {
     Sections::split(text).map_or(text, |sections| sections.scenario)
 }
 
+/// Splits a curve into its scenario and the rest, which starts at the marker of any Rhai code.
+fn split_code(text: &str) -> (&str, &str) {
+    let scenario = scenario_section(text);
+    // The scenario is a prefix unless the text is only Rhai code, which is not a valid curve.
+    (scenario, text.strip_prefix(scenario).unwrap_or_default())
+}
+
 impl CurveScript {
     /// Parses a curve or a plain comparison from a script, a link, or a URL that contains a link.
     ///
@@ -97,8 +104,7 @@ impl CurveScript {
     fn read(text: &str, protocols: &[&'static dyn AnyProtocol]) -> Result<Self, BoxedError> {
         // However a file was saved, it gets the same link.
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-        let typed = scenario_section(&text);
-        let code = text.strip_prefix(typed).unwrap_or_default();
+        let (typed, code) = split_code(&text);
         let typed = plain(typed);
         let template = Template::read(&typed)?;
 
@@ -109,10 +115,11 @@ impl CurveScript {
             points: Vec::new(),
             warnings: Vec::new(),
         };
-        for (point, value) in template.variables[0].values.iter().enumerate() {
+        let varied = template.varied();
+        for (point, value) in varied.values.iter().enumerate() {
             let at_point = |mut error: BoxedError| {
                 error.position = template.typed_position(error.position, point);
-                error.problem.name_point(format!("{} = {value}", template.variables[0].name));
+                error.problem.name_point(format!("{} = {value}", varied.name));
                 error
             };
             let decoded = decode_comparison(&(template.expand(point) + code), protocols);
@@ -129,10 +136,11 @@ impl CurveScript {
         Ok(curve)
     }
 
-    fn check_point(&self, point: &Scenario) -> Result<(), BoxedError> {
-        let help = if point.has_lesson() {
+    fn check_point(&self, scenario: &Scenario) -> Result<(), BoxedError> {
+        let rows = scenario.setups().count();
+        let help = if scenario.has_lesson() {
             text!("remove the lesson steps, which cannot follow several runs")
-        } else if self.points.iter().any(|other| other.setups().count() != point.setups().count()) {
+        } else if self.points.iter().any(|other| other.setups().count() != rows) {
             text!("give every point the same number of rows")
         } else {
             return Ok(());
@@ -234,35 +242,44 @@ impl<'a> Template<'a> {
         Ok(template)
     }
 
+    /// The variable of `vary`, whose values name the points.
+    fn varied(&self) -> &Variable {
+        &self.variables[0]
+    }
+
     fn read_curve_line(
         &mut self,
         keyword: Token<'a>,
         arguments: &[Token<'a>],
     ) -> Result<(), BoxedError> {
-        let help = match keyword.text {
-            VARY if !self.variables.is_empty() => {
-                text!("a curve has one “vary”; use “with” for values that change together")
-            }
-            WITH if self.variables.is_empty() => text!("write a “vary” line above it"),
-            PLOT if !self.plot.is_empty() || !(1..=PLOTS_MAX).contains(&arguments.len()) => {
-                text!(
+        let reject = |help| Err(invalid(keyword, help));
+        if keyword.text == VARY && !self.variables.is_empty() {
+            return reject(text!(
+                "a curve has one “vary”; use “with” for values that change together"
+            ));
+        }
+        if keyword.text == WITH && self.variables.is_empty() {
+            return reject(text!("write a “vary” line above it"));
+        }
+        if keyword.text == PLOT {
+            if !self.plot.is_empty() || !(1..=PLOTS_MAX).contains(&arguments.len()) {
+                return reject(text!(
                     "name 1 to {max} figures in one line, as in “plot write_p50”",
                     max = PLOTS_MAX
-                )
+                ));
             }
-            PLOT => {
-                self.plot = arguments.iter().map(|figure| figure.text.to_owned()).collect();
-                return Ok(());
-            }
-            _ if self.variables.len() == VARIABLES_MAX => {
-                text!("use at most {max} variables", max = VARIABLES_MAX)
-            }
-            _ => match arguments {
-                [name, values @ ..] => return self.declare(*name, values),
-                [] => text!("write a name and its values, as in “vary n 3 5 7”"),
-            },
+            self.plot = arguments.iter().map(|figure| figure.text.to_owned()).collect();
+            return Ok(());
+        }
+
+        // Both `vary` and `with` declare a variable.
+        if self.variables.len() == VARIABLES_MAX {
+            return reject(text!("use at most {max} variables", max = VARIABLES_MAX));
+        }
+        let [name, values @ ..] = arguments else {
+            return reject(text!("write a name and its values, as in “vary n 3 5 7”"));
         };
-        Err(invalid(keyword, help))
+        self.declare(*name, values)
     }
 
     fn declare(&mut self, name: Token<'a>, values: &[Token<'a>]) -> Result<(), BoxedError> {

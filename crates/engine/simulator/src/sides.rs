@@ -6,7 +6,14 @@ use quorate_core::{CompactSort, NodeId};
 /// can pass between two components in either direction.
 #[must_use]
 pub fn components(nodes: usize, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
-    let mut unvisited: Vec<_> = (0..nodes as u16).map(NodeId::new).collect();
+    components_among((0..nodes as u16).map(NodeId::new).collect(), is_cut)
+}
+
+/// Like [`components`], for the network that only some of the nodes form.
+pub(crate) fn components_among(
+    mut unvisited: Vec<NodeId>,
+    is_cut: &dyn Fn(NodeId, NodeId) -> bool,
+) -> Vec<Vec<NodeId>> {
     let mut components = Vec::new();
     while !unvisited.is_empty() {
         let (mut members, mut next) = (vec![unvisited.remove(0)], 0);

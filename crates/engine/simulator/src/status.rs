@@ -6,7 +6,7 @@ use quorate_core::{Bugs, CompactSort, NodeId, Operation, Text, Tick, text};
 
 use crate::network::flight::InFlightMessage;
 use crate::pattern::MessageFault;
-use crate::sides::components;
+use crate::sides::components_among;
 use crate::world::World;
 
 /// The number of message delays and writes for which the messages that were sent before a fault can
@@ -88,21 +88,25 @@ impl World {
             return vec![running];
         }
 
-        // Comparing every pair of nodes would take seconds in a large cluster.
+        // Comparing every pair of nodes would take seconds in a large cluster. So among nodes that
+        // have the same links, the first represents itself and the others.
         let representatives = self.faults().representatives(&running);
-        let mut distinct = running.clone();
-        let mut own = representatives.iter();
-        distinct.retain(|node| own.next() == Some(node));
-        let is_cut =
-            |from: NodeId, to: NodeId| self.is_cut(distinct[from.index()], distinct[to.index()]);
-        let mut side_of = vec![0; self.nodes.len()];
-        let mut sides = components(distinct.len(), &is_cut);
-        for (number, side) in sides.iter_mut().enumerate() {
-            for member in side.drain(..) {
-                side_of[distinct[member.index()].index()] = number;
+        let mut distinct = Vec::new();
+        for (node, representative) in running.iter().zip(&representatives) {
+            if node == representative {
+                distinct.push(*node);
             }
         }
+        let components = components_among(distinct, &|from, to| self.is_cut(from, to));
 
+        // Each node is on the side of its representative.
+        let mut side_of = vec![0; self.nodes.len()];
+        for (side, component) in components.iter().enumerate() {
+            for representative in component {
+                side_of[representative.index()] = side;
+            }
+        }
+        let mut sides = vec![Vec::new(); components.len()];
         for (node, representative) in running.iter().zip(&representatives) {
             sides[side_of[representative.index()]].push(*node);
         }

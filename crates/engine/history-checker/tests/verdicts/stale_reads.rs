@@ -73,7 +73,15 @@ fn an_unwritten_condition_is_not_called_a_read() {
     assert!(explanation.contains("the value that it expected, 5,"), "{explanation}");
 }
 
-/// The definition of a stale read, which compares every pair of calls.
+/// An update that may have written the value that a read returned.
+struct Source {
+    index: usize,
+    /// True if it is known to write that value. Otherwise, its effect is unknown.
+    is_known: bool,
+}
+
+/// The definition of a stale read, which compares every pair of calls. A read is stale if an update
+/// replaced its value after every source of that value had returned, and before the read began.
 fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
     let calls = history.calls();
     let input = &calls[read].input;
@@ -81,8 +89,13 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
     else {
         return false;
     };
-    let is_returned = |state: &M::State| model.apply(state, input).1 == *output;
-    let (mut sources, mut others) = (Vec::new(), Vec::new());
+    let is_returned = |state: &M::State| {
+        let (_, result) = model.apply(state, input);
+        result == *output
+    };
+
+    let mut sources = Vec::new();
+    let mut replacements = Vec::new();
     for (index, call) in calls.iter().enumerate() {
         let is_update = !model.is_read_only(&call.input, call.output.as_ref());
         if !is_update || model.key(&call.input) != model.key(input) || history.precedes(read, index)
@@ -90,20 +103,29 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
             continue;
         }
         match model.written_state(&call.input, call.output.as_ref()) {
-            Some(state) if is_returned(&state) => sources.push((index, true)),
-            None if !model.needs_known_write(output) => sources.push((index, false)),
-            _ if call.output.is_some() || model.is_blind_write(&call.input) => others.push(index),
+            Some(state) if is_returned(&state) => sources.push(Source { index, is_known: true }),
+            // An update whose effect is unknown could have produced this output.
+            None if !model.needs_known_write(output) => {
+                sources.push(Source { index, is_known: false });
+            }
+            // It leaves another value, which its response or its input determines.
+            _ if call.output.is_some() || model.is_blind_write(&call.input) => {
+                replacements.push(index);
+            }
             _ => {}
         }
     }
-    let is_explained = match sources.iter().max_by_key(|(source, _)| calls[*source].returned) {
-        Some((_, is_known)) => *is_known,
+
+    // The explanation names the last source as the writer, so that one must be certain. A source
+    // without a response sorts first, but it precedes no replacement, so the read is not stale.
+    let is_explained = match sources.iter().max_by_key(|source| calls[source.index].returned) {
+        Some(last) => last.is_known,
         None => is_returned(&model.initial_state()),
     };
     is_explained
-        && others.iter().any(|other| {
-            history.precedes(*other, read)
-                && sources.iter().all(|(source, _)| history.precedes(*source, *other))
+        && replacements.iter().any(|replacement| {
+            history.precedes(*replacement, read)
+                && sources.iter().all(|source| history.precedes(source.index, *replacement))
         })
 }
 

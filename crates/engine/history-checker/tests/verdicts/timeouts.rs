@@ -115,17 +115,22 @@ fn deferring_timeouts_changes_only_the_number_of_steps_for_any_seed() {
     result.expect("both searches agree");
 }
 
+/// The zone test of Gibbons and Korach decides a history without a single search step, if every
+/// written value is unique.
 #[test]
 fn the_zone_test_agrees_with_the_search_for_any_seed() {
+    const LENGTH_MAX: usize = 20;
+    const PROCESSES: u32 = 5;
     let key = Key::X;
     let input = prop_oneof![Just(Operation::Get { key }), Just(Operation::Set { key, value: 0 })];
-    let wrong_output = prop::option::of(0_i64..20).prop_map(OperationResult::Value);
-    let histories = (plans(20, 5, input, wrong_output), any::<bool>());
+    let wrong_output = prop::option::of(0..LENGTH_MAX as i64).prop_map(OperationResult::Value);
+    let histories = (plans(LENGTH_MAX, PROCESSES, input, wrong_output), any::<bool>());
     let config =
         Config { cases: cases(1_000, 20_000), failure_persistence: None, ..Config::default() };
-    // The numbers of histories that were refuted, and accepted, without a single step.
-    let decided = [Cell::new(0), Cell::new(0)];
+    let refuted = Cell::new(0);
+    let accepted = Cell::new(0);
     let result = TestRunner::new(config).run(&histories, |(mut plans, has_distinct_times)| {
+        // Each write stores its own index, which makes the values unique.
         for (value, plan) in (0..).zip(&mut plans) {
             if let Operation::Set { .. } = plan.input {
                 plan.input = Operation::Set { key, value };
@@ -137,7 +142,8 @@ fn the_zone_test_agrees_with_the_search_for_any_seed() {
         let simple =
             Check::without_shortcuts(Store::default(), &history, Bounds::default()).finish();
         if fast.steps == 0 && simple.steps > 0 {
-            decided[usize::from(fast.verdict == Verdict::Yes)].update(|count| count + 1);
+            let decided = if fast.verdict == Verdict::Yes { &accepted } else { &refuted };
+            decided.update(|count| count + 1);
         }
         prop_assert_eq!(fast.verdict, simple.verdict);
         let invalid_call = |report: ConsistencyReport<Key>| report.contradiction?.invalid_call;
@@ -145,7 +151,7 @@ fn the_zone_test_agrees_with_the_search_for_any_seed() {
         Ok(())
     });
     result.expect("the verdicts should agree");
-    assert!(decided.iter().all(|count| count.get() > 50), "{decided:?}");
+    assert!(refuted.get() > 50 && accepted.get() > 50, "{refuted:?} {accepted:?}");
 }
 
 #[test]
