@@ -252,6 +252,8 @@ fn starts_like_a_link(argument: &str) -> bool {
     first_word == "1" || protocols::exists(first_word) || compressed::is_compressed(argument)
 }
 
+/// Decodes a scenario or a curve, and prints its warnings. If `code` is given, it replaces the code
+/// of the custom protocol, but not its checker.
 fn parse(
     file: Option<&str>,
     text: &str,
@@ -263,31 +265,46 @@ fn parse(
     let text = &if code.is_some() { as_custom(text) } else { text.to_owned() };
     let source = CurveScript::decode(text, &protocols)
         .map_err(|error| CliError::in_scenario(&error, file, text))?;
+    // Unknown options also affect the verdict and the exit status.
     ignored_options::note(&source.warnings);
 
     let mut messages =
         Vec::from_iter(source.warnings.iter().map(|parsed| parsed.render(language())));
     for scenario in &source.points {
-        let mut warnings = Vec::from_iter(scenario.warning_for_cluster_size());
-        if !is_builtin {
-            let (first, second) = scenario.clone().split_runs();
-            warnings.extend([first].iter().chain(&second).flat_map(Scenario::input_warnings));
-            warnings.extend(quorate_lesson::condition_warnings(scenario));
-        }
-        messages.extend(warnings.iter().map(|warning| warning.render(language())));
+        messages.extend(scenario_warnings(scenario, is_builtin));
         // The warnings about replacement code were printed when its file was loaded.
         if code.is_none() {
             messages.extend(custom::warnings(scenario, text));
         }
-        // Do not warn about built-in lessons. They may use a simplified initial state, which the
-        // user cannot change.
-        let is_example =
-            || examples_of(scenario.setup.protocol.meta().id).any(|it| it.script() == text);
-        if let Some(problem) = scenario.initial_state_warning().filter(|_| !is_example()) {
-            messages.push(problem.describe("", language()));
-        }
+        messages.extend(initial_state_warning(scenario, text));
     }
+    print_distinct_warnings(file, &messages);
+    Ok(source)
+}
 
+/// The user cannot correct a built-in scenario, so that is checked only for its cluster size.
+fn scenario_warnings(scenario: &Scenario, is_builtin: bool) -> Vec<String> {
+    let mut warnings = Vec::from_iter(scenario.warning_for_cluster_size());
+    if !is_builtin {
+        let (first, second) = scenario.clone().split_runs();
+        warnings.extend([first].iter().chain(&second).flat_map(Scenario::input_warnings));
+        warnings.extend(quorate_lesson::condition_warnings(scenario));
+    }
+    warnings.iter().map(|warning| warning.render(language())).collect()
+}
+
+fn initial_state_warning(scenario: &Scenario, text: &str) -> Option<String> {
+    let problem = scenario.initial_state_warning()?;
+    // A built-in lesson may use a simplified initial state, which the user cannot change. Comparing
+    // the text also recognizes a copy of the lesson.
+    if examples_of(scenario.setup.protocol.meta().id).any(|example| example.script() == text) {
+        return None;
+    }
+    // The problem concerns no particular word, so there is no input to quote.
+    Some(problem.describe("", language()))
+}
+
+fn print_distinct_warnings(file: Option<&str>, messages: &[String]) {
     let colon = tr!(language(), ": ");
     let file = file.map_or_else(String::new, |file| format!("{file}{colon}"));
     for (index, message) in messages.iter().enumerate() {
@@ -296,7 +313,6 @@ fn parse(
             warning(&format!("{file}{message}"));
         }
     }
-    Ok(source)
 }
 
 /// Renames the scenario's Rhai protocol to `custom`, whether it is a topic or embedded in a link.

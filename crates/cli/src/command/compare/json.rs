@@ -1,6 +1,8 @@
 //! The JSON form of a comparison. Times are in microseconds, and an unknown figure is `null`.
 
-use quorate_comparison::{Bottleneck, CurveTable, Figure, Knee, Limit, Table, Value};
+use quorate_comparison::{
+    Bottleneck, CurveTable, Fault, Figure, Knee, Limit, Spread, Table, Value,
+};
 use quorate_core::{Consistency, NodeId, Tick, Unit};
 use quorate_scenario::{LinkUse, end_time, transport_name, usable_link};
 use quorate_simulator::Setup;
@@ -10,6 +12,9 @@ use crate::command::Out;
 use crate::command::run::ByProperty;
 use crate::search::report::is_false;
 use crate::verdict::clients::Clients;
+
+/// In place of a region, selects the figure of all clients together.
+const ALL_CLIENTS: Option<usize> = None;
 
 #[derive(Serialize)]
 struct CurveReport<'a> {
@@ -104,6 +109,13 @@ struct FaultReport {
     nodes: Vec<String>,
 }
 
+impl From<&Fault> for FaultReport {
+    fn from(fault: &Fault) -> Self {
+        let nodes = fault.nodes.iter().map(NodeId::to_string).collect();
+        Self { time: fault.time, action: fault.action.clone(), nodes }
+    }
+}
+
 #[derive(Serialize)]
 struct RangeReport {
     min: Reading,
@@ -165,51 +177,53 @@ fn report(table: &Table<'_>) -> Report {
 fn row_report(table: &Table<'_>, index: usize) -> RowReport {
     let row = &table.comparison.rows[index];
     let result = &table.results[index];
-    let Setup { protocol, parameters, network, .. } = &row.scenario.setup;
-    let timeouts = protocol.meta().parameters.iter().enumerate();
-    let timeouts = timeouts.filter(|(_, parameter)| parameter.unit == Unit::Milliseconds);
-    let faults = result.faults.iter().map(|fault| FaultReport {
-        time: fault.time,
-        action: fault.action.clone(),
-        nodes: fault.nodes.iter().map(NodeId::to_string).collect(),
-    });
-
+    let setup = &row.scenario.setup;
     let reading = |figure: Figure, region| Some(Reading(figure, figure.value(result, region)?));
     let readings = |figures: &[Figure], region| {
         ByProperty(figures.iter().map(|figure| (figure.id(), reading(*figure, region))).collect())
     };
     let sites = row.sites_with_clients().into_iter();
-    let ranges = Figure::ALL.into_iter().chain(Figure::SECONDARY).map(|figure| {
-        let range = table.spreads[index].range(figure, None).map(|range| {
-            let [min, median, max] =
-                [range.min, range.median, range.max].map(|value| Reading(figure, value));
-            RangeReport { min, median, max }
-        });
-        (figure.id(), range)
-    });
     RowReport {
-        protocol: protocol.meta().id,
+        protocol: setup.protocol.meta().id,
         name: row.name(table.language),
         link: row.link(None),
         promise: table.promise(index).map(Consistency::id),
-        transport: transport_name(network.transport),
-        timeouts: ByProperty(
-            timeouts.map(|(index, timeout)| (timeout.id, parameters.get(index))).collect(),
-        ),
+        transport: transport_name(setup.network.transport),
+        timeouts: timeouts(setup),
         timeout_factor: row.fit.factor(),
         client_timeout: result.client_timeout,
         leader: result.leader().map(|leader| leader.to_string()),
-        faults: faults.collect(),
+        faults: result.faults.iter().map(FaultReport::from).collect(),
         violations: result.violations.iter().map(|violation| violation.property).collect(),
-        figures: readings(&Figure::ALL, None),
+        figures: readings(&Figure::ALL, ALL_CLIENTS),
         sites: sites
             .map(|site| (site.name, readings(&Figure::BY_REGION, Some(site.index))))
             .collect(),
         bottleneck: result.bottleneck().map(BottleneckReport::from),
         clients: Clients::from(&result.report),
-        leaderless: reading(Figure::Leaderless, None),
-        spread: ByProperty(ranges.collect()),
+        leaderless: reading(Figure::Leaderless, ALL_CLIENTS),
+        spread: ranges(&table.spreads[index]),
         unfinished: !result.is_finished,
         warnings: table.warnings(index),
     }
+}
+
+/// The protocol's parameters that are times.
+fn timeouts(setup: &Setup) -> ByProperty<u32> {
+    let parameters = setup.protocol.meta().parameters.iter().enumerate();
+    let times = parameters.filter(|(_, parameter)| parameter.unit == Unit::Milliseconds);
+    ByProperty(times.map(|(index, time)| (time.id, setup.parameters.get(index))).collect())
+}
+
+/// The range of each figure over the seeds.
+fn ranges(spread: &Spread) -> ByProperty<Option<RangeReport>> {
+    let ranges = Figure::ALL.into_iter().chain(Figure::SECONDARY).map(|figure| {
+        let range = spread.range(figure, ALL_CLIENTS).map(|range| RangeReport {
+            min: Reading(figure, range.min),
+            median: Reading(figure, range.median),
+            max: Reading(figure, range.max),
+        });
+        (figure.id(), range)
+    });
+    ByProperty(ranges.collect())
 }
