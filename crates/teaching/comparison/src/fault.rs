@@ -32,40 +32,17 @@ impl Fault {
     /// scene.
     pub(crate) fn of_event(event: &Event, world: &World, sites: &Sites) -> Option<Self> {
         let EventKind::Action(action) = &event.kind else { return None };
-        let time = event.timestamp.tick;
-        let nodes = match event.resolved_action()? {
-            Action::Request { .. }
-            | Action::RequestVia { .. }
-            | Action::Probe(Some(_))
-            | Action::Leader(_)
-            | Action::Cost(_)
-            | Action::Site { .. } => return None,
-            Action::Retry { .. } | Action::ExpireRequest(_) | Action::Probe(None)
-                if event.rejection.is_none() =>
-            {
-                return None;
-            }
-            Action::Delay { .. } if time == 0 => return None,
-            Action::Crash(nodes)
-            | Action::Start(nodes)
-            | Action::Pause(nodes)
-            | Action::Resume(nodes)
-            | Action::Cut { left: nodes, .. } => {
-                nodes.iter().filter(|member| !member.is_client()).collect()
-            }
-            Action::Wipe(node)
-            | Action::Disk { node, .. }
-            | Action::SlowDisk { node, .. }
-            | Action::Skew { node, .. }
-            | Action::ClockJump { node, .. } => vec![*node],
-            _ => Vec::new(),
-        };
+        // A role such as `leader` is replaced by its nodes, unless it matched none.
+        let resolved = event.resolved_action()?;
+        if !is_fault(resolved, event) {
+            return None;
+        }
         let meta = world.setup().protocol.meta();
         let has_leaders = meta.roles.iter().any(|role| role.has_crown);
         Some(Self {
-            time,
+            time: event.timestamp.tick,
             action: readable_action(action, meta, sites),
-            nodes,
+            nodes: nodes_hit(resolved),
             is_unmatched: matches!(action, Action::ByRole(..)) && event.resolved.is_none(),
             is_repair: is_repair(action),
             no_effect: event.rejection.filter(|_| !may_repeat_setting(action, world)),
@@ -87,6 +64,42 @@ impl Fault {
             nodes
         };
         format!("{} → {target}", self.action)
+    }
+}
+
+fn is_fault(action: &Action, event: &Event) -> bool {
+    match action {
+        Action::Request { .. }
+        | Action::RequestVia { .. }
+        | Action::Probe(Some(_))
+        | Action::Leader(_)
+        | Action::Cost(_)
+        | Action::Site { .. } => false,
+        // If one of these has no effect, it is listed so that the row can warn about it.
+        Action::Retry { .. } | Action::ExpireRequest(_) | Action::Probe(None) => {
+            event.rejection.is_some()
+        }
+        // The delays at time 0 describe the network.
+        Action::Delay { .. } => event.timestamp.tick > 0,
+        _ => true,
+    }
+}
+
+fn nodes_hit(action: &Action) -> Vec<NodeId> {
+    match action {
+        Action::Crash(nodes)
+        | Action::Start(nodes)
+        | Action::Pause(nodes)
+        | Action::Resume(nodes)
+        | Action::Cut { left: nodes, .. } => {
+            nodes.iter().filter(|member| !member.is_client()).collect()
+        }
+        Action::Wipe(node)
+        | Action::Disk { node, .. }
+        | Action::SlowDisk { node, .. }
+        | Action::Skew { node, .. }
+        | Action::ClockJump { node, .. } => vec![*node],
+        _ => Vec::new(),
     }
 }
 

@@ -79,6 +79,7 @@ impl Comparison {
             setups.extend(others.map(|protocol| inherited_setup(&first, *protocol)));
         }
         for setup in &mut setups {
+            // The probe replaces the generated workload, and has keys of its own.
             setup.workload = 0;
             setup.keys = 1;
             use_common_transport(setup, &scenario.actions);
@@ -86,18 +87,24 @@ impl Comparison {
         }
 
         let fitted = fit_timeouts(&setups, &scenario.actions);
-        let factor = fitted.iter().filter_map(|(_, fit)| fit.factor()).max().unwrap_or(1);
+        // All rows share the actions, so the probe waits for the row that starts most slowly.
+        let largest_timeout_factor =
+            fitted.iter().filter_map(|(_, fit)| fit.factor()).max().unwrap_or(1);
         let end = end_time(scenario);
         let mut actions = scenario.actions.clone();
-        add_probe(&mut actions, end.tick, factor, language)?;
+        add_probe(&mut actions, end.tick, largest_timeout_factor, language)?;
         add_leader(&mut actions, &setups);
 
         let mut rows = Vec::new();
-        for (given, (setup, fit)) in setups.iter().zip(fitted) {
-            let mut run =
-                Scenario { actions: actions.clone(), end: Some(end), ..Scenario::new(setup) };
+        for (given, (fitted_setup, fit)) in setups.iter().zip(fitted) {
+            let mut run = Scenario {
+                actions: actions.clone(),
+                end: Some(end),
+                ..Scenario::new(fitted_setup)
+            };
             run.title.clone_from(&scenario.title);
             run.forget_typed_settings();
+            // A name shows what the scenario asked for, and not the fitted timeouts.
             let (settings, own_settings) = split_settings(given, &setups);
             let distinction = [own_conditions(given, &setups), own_settings].concat();
             rows.push(Row { scenario: run, fit, distinction, settings });

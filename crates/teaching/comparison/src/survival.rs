@@ -55,24 +55,27 @@ impl Survival {
             return Some(Self::Unknown);
         }
 
-        let stalls = || result.regions.iter().map(|region| region.writes.stall);
-        let time = match stalls().flatten().max() {
+        let stalls = Vec::from_iter(result.regions.iter().filter_map(|region| region.writes.stall));
+        let is_every_stall_known = stalls.len() == result.regions.len();
+        // A stall that never ends is the longest, and decides even if another is unknown.
+        let longest_stall = match stalls.iter().copied().max() {
             Some(Wait::Never) if result.is_still_serving(Figure::WriteStall) => {
                 return Some(Self::FallsBehind);
             }
             Some(Wait::Never) => return Some(Self::NeverResumes),
-            Some(Wait::Time(time)) if stalls().all(|stall| stall.is_some()) => time,
+            Some(Wait::Time(time)) if is_every_stall_known => time,
             _ => return Some(Self::Unknown),
         };
 
-        let regions = result.lanes.0.iter().zip(stalls().flatten());
+        // Each region now has one lane and one stall.
+        let regions = result.lanes.0.iter().zip(stalls);
         let evidence = Vec::from_iter(
             regions.map(|(lane, stall)| Evidence::of(lane, stall, first_fault, last_fault)),
         );
         if evidence.iter().any(|region| matches!(region, Evidence::Stalled { .. })) {
-            let is_client_timeout = result.has_only_waited_for_dead_servers
-                && !evidence.contains(&Evidence::Stalled { has_timed_out: false });
-            Some(Self::Resumes(Stall { time, is_client_timeout }))
+            let has_other_cause = evidence.contains(&Evidence::Stalled { has_timed_out: false });
+            let is_client_timeout = result.has_only_waited_for_dead_servers && !has_other_cause;
+            Some(Self::Resumes(Stall { time: longest_stall, is_client_timeout }))
         } else if evidence.contains(&Evidence::Insufficient) {
             Some(Self::Unknown)
         } else {

@@ -35,6 +35,16 @@ pub enum Coverage {
     All,
 }
 
+/// The texts of one line of a comparison's table, including the columns that it may omit.
+#[derive(Default)]
+struct Columns {
+    name: String,
+    leader: String,
+    counts: String,
+    /// One for each figure.
+    values: Vec<String>,
+}
+
 impl Cell {
     /// The value, with its range in parentheses.
     fn text(self) -> String {
@@ -55,7 +65,7 @@ impl Table<'_> {
             Coverage::All => self.all_figures(),
         };
         let has_leaders = self.results.iter().any(|result| result.leader().is_some());
-        let line = |name: String, leader: String, counts: String, values: Vec<String>| {
+        let line = |Columns { name, leader, counts, values }: Columns| {
             let mut cells = vec![name];
             cells.extend(has_leaders.then_some(leader));
             cells.extend((coverage == Coverage::All).then_some(counts));
@@ -65,31 +75,52 @@ impl Table<'_> {
 
         let mut lines = Vec::new();
         for (index, row) in self.comparison.rows.iter().enumerate() {
-            let cells =
+            // The region `None` means all clients.
+            let figure_cells =
                 |region| figures.iter().map(move |figure| self.cell(index, region, *figure));
-            let values = |region| cells(region).map(|cell| cell.value).collect();
+            let columns = |name, region| Columns {
+                name,
+                leader: String::new(),
+                counts: self.request_counts(index, region),
+                values: figure_cells(region).map(|cell| cell.value).collect(),
+            };
+
             let leader = self.leader(index).unwrap_or_else(|| "–".to_owned());
             lines.push(TextLine {
                 notes: [vec![self.details(index)], self.warnings(index)].concat(),
-                ..line(row.name(language), leader, self.request_counts(index, None), values(None))
+                ..line(Columns { leader, ..columns(row.name(language), None) })
             });
-            if cells(None).any(|cell| cell.range.is_some()) {
-                let ranges = cells(None).map(|cell| cell.range.unwrap_or_default()).collect();
-                let ranges = line(String::new(), String::new(), String::new(), ranges);
-                lines.push(TextLine { is_ranges: true, ..ranges });
+            if figure_cells(None).any(|cell| cell.range.is_some()) {
+                let ranges = figure_cells(None).map(|cell| cell.range.unwrap_or_default());
+                let only_ranges = Columns { values: ranges.collect(), ..Columns::default() };
+                lines.push(TextLine { is_ranges: true, ..line(only_ranges) });
             }
             for site in row.sites_with_clients() {
-                let region = Some(site.index);
-                let counts = self.request_counts(index, region);
-                lines.push(line(format!("  {}", site.name), String::new(), counts, values(region)));
+                lines.push(line(columns(format!("  {}", site.name), Some(site.index))));
             }
         }
 
         let headings = figures.iter().map(|figure| figure.heading().as_str(language).to_owned());
-        let leader = tr!(language, "Leader" as column).to_owned();
-        let counts = tr!(language, "Writes / reads").to_owned();
-        let headers = line(String::new(), leader, counts, headings.collect()).cells;
-        TextTable { headers, key_columns: 1, lines }
+        let header = line(Columns {
+            name: String::new(),
+            leader: tr!(language, "Leader" as column).to_owned(),
+            counts: tr!(language, "Writes / reads").to_owned(),
+            values: headings.collect(),
+        });
+        TextTable { headers: header.cells, key_columns: 1, lines }
+    }
+
+    /// A row's median of a figure for all clients, and then for each of `sites`.
+    fn median_texts(&self, index: usize, figure: Figure, sites: &[String]) -> Vec<String> {
+        let own_sites = self.comparison.rows[index].sites_with_clients();
+        let mut texts = vec![self.median_cell(index, None, figure).text()];
+        for name in sites {
+            texts.push(match own_sites.iter().find(|site| site.name == *name) {
+                Some(site) => self.median_cell(index, Some(site.index), figure).text(),
+                None => "–".to_owned(),
+            });
+        }
+        texts
     }
 }
 
@@ -103,15 +134,24 @@ impl CurveTable<'_> {
         self.curve.plot.iter().map(|figure| self.figure_table(*figure)).collect()
     }
 
+    /// The sites that have a value of the figure, in any row of any point.
+    fn site_names(&self, figure: Figure) -> Vec<String> {
+        let mut names: Vec<String> = Vec::new();
+        if !Figure::BY_REGION.contains(&figure) {
+            return names;
+        }
+        for site in self.curve.rows().flat_map(crate::Row::sites_with_clients) {
+            if !names.contains(&site.name) {
+                names.push(site.name);
+            }
+        }
+        names
+    }
+
     /// A line for each point and row, with a column for all clients and one for each site.
     fn figure_table(&self, figure: Figure) -> TextTable {
         let Self { curve, language, .. } = *self;
-        let mut sites: Vec<String> = Vec::new();
-        for site in curve.rows().flat_map(crate::Row::sites_with_clients) {
-            if Figure::BY_REGION.contains(&figure) && !sites.contains(&site.name) {
-                sites.push(site.name);
-            }
-        }
+        let sites = self.site_names(figure);
         let has_verdicts = figure == Figure::WriteStall
             && self.spreads.iter().any(|spread| !spread.survivals.is_empty());
 
@@ -125,14 +165,7 @@ impl CurveTable<'_> {
                     cells.push(verdict.map_or_default(|verdict| verdict.headline(language)));
                     notes.extend(verdict.map_or_default(|verdict| verdict.remarks(language)));
                 }
-                cells.push(table.median_cell(index, None, figure).text());
-                let own_sites = row.sites_with_clients();
-                for name in &sites {
-                    cells.push(match own_sites.iter().find(|site| site.name == *name) {
-                        Some(site) => table.median_cell(index, Some(site.index), figure).text(),
-                        None => "–".to_owned(),
-                    });
-                }
+                cells.extend(table.median_texts(index, figure, &sites));
                 notes.extend([table.anomalies(index), table.warnings(index)].concat());
                 // Between rows, speed alone would hide that one of them promises less.
                 if curve.width() > 1 {

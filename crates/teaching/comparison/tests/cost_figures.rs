@@ -6,11 +6,14 @@ use crate::common::{compare, measure};
 
 #[test]
 fn throughput_reaches_the_bottlenecks_capacity_and_never_exceeds_it() {
-    // For each write, an unbatched leader handles six messages and one entry. It sends two messages
-    // of 64 + 32 + 904 bytes.
+    // For each write, an unbatched leader handles six messages and one entry. It sends two
+    // messages, each with a header of 64 bytes, an entry of 32, and the value.
+    let microseconds_per_write: u32 = 6 * 100 + 400;
+    let bytes_per_write: u32 = 2 * (64 + 32 + 904);
+    // Each capacity is in writes per second.
     let limits = [
-        ("message 100us entry 400us", Resource::Cpu, 1_000),
-        ("bandwidth 1MB value 904", Resource::Bandwidth, 500),
+        ("message 100us entry 400us", Resource::Cpu, 1_000_000 / microseconds_per_write),
+        ("bandwidth 1MB value 904", Resource::Bandwidth, 1_000_000 / bytes_per_write),
     ];
     for (costs, resource, capacity) in limits {
         for rate in [capacity * 12 / 10, capacity * 4] {
@@ -29,8 +32,9 @@ fn throughput_reaches_the_bottlenecks_capacity_and_never_exceeds_it() {
                 let Some(Value::Number(tenths)) = Figure::Throughput.value(result, None) else {
                     panic!("the throughput is unknown");
                 };
+                let writes_per_second = tenths as f64 / 10.0;
                 // The window's first responses are for work that was done just before it.
-                let percent = tenths as f64 * 10.0 / f64::from(capacity);
+                let percent = 100.0 * writes_per_second / f64::from(capacity);
                 assert!((95.0..=101.0).contains(&percent), "{percent}% at {rate} with {costs}");
             }
         }

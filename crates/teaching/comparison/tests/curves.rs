@@ -85,7 +85,10 @@ fn an_invalid_curve_is_refused_with_its_reason() {
     ];
     let scripts =
         heads.map(|head| format!("{head}\n{rest}")).into_iter().chain(others.map(String::from));
-    let errors = scripts.map(|script| try_curve(&script).expect_err(&script) + "\n");
+    let errors = scripts.map(|script| {
+        let error = try_curve(&script).expect_err(&script);
+        format!("{}\n    {error}\n", script.replace('\n', " ~ "))
+    });
     expect_file!["curve-errors.txt"].assert_eq(&String::from_iter(errors));
 }
 

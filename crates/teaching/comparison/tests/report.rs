@@ -41,12 +41,17 @@ const FAULTS: [&str; 12] = [
     "Y L S100 y",
 ];
 
+const PROBE_START: Tick = SECOND;
+const PROBE_END: Tick = 8 * SECOND;
+const END: Tick = 14 * SECOND;
+
 fn random_script(header: &str, seed: u64) -> String {
     let mut random = RandomStream::new(seed, StreamId::Faults);
     let mut script = format!("{header} n5 c3 x{seed} w0 d1-8\n0 site west DEZ\n");
     let _ = writeln!(
         script,
-        "1s probe rate {} reads {}%",
+        "{}s probe rate {} reads {}%",
+        PROBE_START / SECOND,
         random.between(5, 50),
         random.between(20, 80)
     );
@@ -58,7 +63,7 @@ fn random_script(header: &str, seed: u64) -> String {
     if random.chance(70) {
         script += "7s heal\n7s start all\n7s resume all\n7s net loss 0\n";
     }
-    script + "8s probe off\n14s end"
+    format!("{script}{}s probe off\n{}s end", PROBE_END / SECOND, END / SECOND)
 }
 
 /// One operation, as a reader of the exported history would see it.
@@ -96,6 +101,10 @@ fn history(run: &Run) -> Vec<Entry> {
 
 fn is_read(entry: &Entry) -> bool {
     matches!(entry.operation, Operation::Get { .. })
+}
+
+fn is_write(entry: &Entry) -> bool {
+    !is_read(entry)
 }
 
 fn precedes(one: &Entry, other: &Entry) -> bool {
@@ -179,40 +188,41 @@ fn check_figures(script: &str) -> Run {
     let result = RowRun::complete(&row);
     let mut record = Record::new(Detail::Steps);
     let mut run = row.scenario.replay(u64::MAX, &mut record);
-    run.finish(Timestamp::at(14 * SECOND));
+    run.finish(Timestamp::at(END));
     let history = history(&run);
-    let requests = |clients: &[NodeId], of_reads: bool| Requests {
+    let requests = |clients: &[NodeId], is_of_kind: fn(&Entry) -> bool| Requests {
         entries: history
             .iter()
-            .filter(|entry| is_read(entry) == of_reads && clients.contains(&entry.session.owner()))
+            .filter(|entry| is_of_kind(entry) && clients.contains(&entry.session.owner()))
             .collect(),
-        end: 14 * SECOND,
+        end: END,
         timeout: run.world().client_timeout(),
     };
 
-    let all = [0, 1, 2].map(NodeId::client);
+    let all = Vec::from_iter((0..row.scenario.setup.clients).map(NodeId::client));
     let regions =
         row.regions().into_iter().enumerate().map(|(index, region)| (Some(index), region.clients));
-    for (region, clients) in regions.chain([(None, all.to_vec())]) {
-        let [writes, reads] = [false, true].map(|of_reads| requests(&clients, of_reads));
+    for (region, clients) in regions.chain([(None, all.clone())]) {
+        let writes = requests(&clients, is_write);
+        let reads = requests(&clients, is_read);
         let expected = [
-            writes.percentile(50),
-            writes.percentile(99),
-            reads.percentile(50),
-            reads.percentile(99),
-            writes.stall(),
-            reads.stall(),
+            (Figure::WriteP50, writes.percentile(50)),
+            (Figure::WriteP99, writes.percentile(99)),
+            (Figure::ReadP50, reads.percentile(50)),
+            (Figure::ReadP99, reads.percentile(99)),
+            (Figure::WriteStall, writes.stall()),
+            (Figure::ReadStall, reads.stall()),
         ];
         assert_eq!(
-            Figure::BY_REGION.map(|figure| figure.value(&result, region)),
+            Figure::BY_REGION.map(|figure| (figure, figure.value(&result, region))),
             expected,
             "{region:?}: {script}"
         );
     }
 
-    let outage =
-        all.iter().filter_map(|client| requests(&[*client], false).stall_until_end()).min();
-    check_counts(&result, &history, &record, outage, script);
+    let shortest_write_stall =
+        all.iter().filter_map(|client| requests(&[*client], is_write).stall_until_end()).min();
+    check_counts(&result, &history, &record, shortest_write_stall, script);
     if let Some(changes) = Figure::LeaderChanges.value(&result, None) {
         assert_eq!(changes, Value::Number(leader_changes(&record)), "{script}");
     }
@@ -223,13 +233,15 @@ fn check_counts(
     result: &RowResult,
     history: &[Entry],
     record: &Record,
-    outage: Option<Tick>,
+    shortest_write_stall: Option<Tick>,
     script: &str,
 ) {
     let count = |applies: &dyn Fn(&Entry) -> bool| {
         history.iter().filter(|entry| applies(entry)).count() as u64
     };
-    let window = 4_500 * MILLISECOND..8 * SECOND;
+
+    // Messages and responses are counted in the second half of the probe.
+    let window = PROBE_START.midpoint(PROBE_END)..PROBE_END;
     let responses = count(&|entry| entry.success.is_some_and(|(time, _)| window.contains(&time)));
     let sent = record
         .events
@@ -242,18 +254,19 @@ fn check_counts(
                 && sent.message.from != sent.message.to
         })
         .count();
+    let messages_per_request_in_tenths =
+        (responses > 0).then(|| (10.0 * messages as f64 / responses as f64).round() as u64);
+
+    // A stall is an outage only if some request timed out.
+    let has_timeouts = history.iter().any(|entry| entry.has_timed_out);
+    let outage = shortest_write_stall.map(|stall| if has_timeouts { stall } else { 0 });
+
     for (figure, expected) in [
         (Figure::Unanswered, Some(count(&|entry| entry.response.is_none()))),
         (Figure::Refused, Some(count(&|entry| entry.is_refused))),
         (Figure::LongestWait, history.iter().map(|entry| entry.end - entry.arrival).max()),
-        (
-            Figure::Outage,
-            outage.map(|stall| if count(&|entry| entry.has_timed_out) > 0 { stall } else { 0 }),
-        ),
-        (
-            Figure::MessagesPerRequest,
-            (responses > 0).then(|| (10.0 * messages as f64 / responses as f64).round() as u64),
-        ),
+        (Figure::Outage, outage),
+        (Figure::MessagesPerRequest, messages_per_request_in_tenths),
     ] {
         assert_eq!(figure.value(result, None), expected.map(Value::Number), "{figure:?}: {script}");
     }

@@ -44,20 +44,27 @@ fn verdict(world: &World) -> Verdict {
     check(ServiceModel(world.setup().protocol.meta().service), &history, Bounds::default()).verdict
 }
 
-/// With `--nocapture`, prints how often each protocol is green, and how often unjudged.
+/// True if the outcome or the Check tab shows a green check.
+fn is_green(world: &World) -> bool {
+    let is_settled = ClusterOutcome::new(world, Language::English).kind == OutcomeKind::Settled;
+    is_settled || (world.passes() && world.anomalies().is_empty())
+}
+
+/// A script that does not declare itself a linearizable store is exempt. With `--nocapture`, prints
+/// how often each protocol is green, and how often it needs that exemption.
 #[test]
 fn a_green_run_is_linearizable_for_any_seed() {
     quorate_catalog::install();
     for entry in quorate_catalog::entries() {
         let protocol = find_protocol(entry.id, &[]).expect(entry.id);
         let setup = Setup::new(protocol, 0);
-        let answers = protocol.meta().service != Service::FireAndForget
+        let can_respond = protocol.meta().service != Service::FireAndForget
             || protocol.responds_only_to_probes(&setup.parameters);
-        if !answers || setup.nodes < 2 {
+        if !can_respond || setup.nodes < 2 {
             continue;
         }
 
-        let (mut runs, mut green, mut unjudged) = (0, 0, 0);
+        let (mut runs, mut green, mut exempt) = (0, 0, 0);
         for seed in seeds(8, 100) {
             let script = free_play(&Setup { seed, ..setup });
             let scenario = decode(&script, &[]).expect(&script).scenario;
@@ -65,19 +72,15 @@ fn a_green_run_is_linearizable_for_any_seed() {
             run.run_until(scenario.end.expect("an end"), u64::MAX, &mut Record::default());
             let world = run.world();
             runs += 1;
-
-            // Either the outcome or the Check tab can show a green check.
-            let is_settled =
-                ClusterOutcome::new(world, Language::English).kind == OutcomeKind::Settled;
-            if !is_settled && !(world.passes() && world.anomalies().is_empty()) {
+            if !is_green(world) {
                 continue;
             }
             green += 1;
             if verdict(world) != Verdict::Yes {
                 assert_eq!(world.history_exemption(), Some(NoVerdict::UndeclaredStore), "{script}");
-                unjudged += 1;
+                exempt += 1;
             }
         }
-        println!("{}: {green} of {runs} green, {unjudged} of them not linearizable", entry.id);
+        println!("{}: {green} of {runs} green, {exempt} of them not linearizable", entry.id);
     }
 }

@@ -16,6 +16,10 @@ const PADDING: f64 = 5.0;
 const REPLICA_RADIUS: f64 = 12.0;
 const REPLICA_PITCH: f64 = 26.0;
 const STRIP_BOX_HEIGHT: f64 = 56.0;
+const STRIP_MARGIN: f64 = 2.0 * PADDING;
+/// The room above the boxes for the arch that links the outer two of three regions.
+const STRIP_ARCH_HEIGHT: f64 = 30.0;
+/// A line of more regions could not be linked, because there is room for only one arch.
 const STRIP_COLUMNS: usize = 3;
 
 const BOLD: Font = Font::bold(13.0);
@@ -88,25 +92,15 @@ impl Deployment {
     pub fn strip(&self, width: f64, language: Language) -> Drawing {
         let count = self.regions.len();
         let is_linked = (2..=STRIP_COLUMNS).contains(&count);
-        let columns = count.clamp(1, STRIP_COLUMNS);
-        let labels = self.pairs().take(STRIP_COLUMNS).map(|pair| self.round_trip_label(pair));
-        let widest = labels.map(|label| SMALL.width(&label)).fold(0.0, f64::max);
-        let gap = if is_linked { (widest + PADDING).min(width / 5.0) } else { PADDING };
-        let pitch = (width - 4.0 * PADDING + gap) / columns as f64;
-
-        let top = if count == STRIP_COLUMNS { 30.0 } else { 2.0 * PADDING };
-        let areas = Vec::from_iter((0..count).map(|region| {
-            let left = 2.0 * PADDING + (region % columns) as f64 * pitch;
-            let top = top + (region / columns) as f64 * (STRIP_BOX_HEIGHT + PADDING);
-            Area { left, top, right: left + pitch - gap, bottom: top + STRIP_BOX_HEIGHT }
-        }));
+        let gap = if is_linked { self.strip_link_length(width) } else { PADDING };
+        let areas = strip_areas(count, width, gap);
         let mut shape = group();
         for (region, area) in areas.iter().enumerate() {
             shape.push(self.region(region, *area, 0.0, language));
             shape.push(self.region_name(region, *area, language));
         }
 
-        let mut height = areas.last().map_or(top, |area| area.bottom) + 2.0 * PADDING;
+        let mut height = areas.last().map_or(STRIP_MARGIN, |area| area.bottom) + STRIP_MARGIN;
         if is_linked {
             shape =
                 shape.with_all(self.pairs().map(|pair| self.strip_link(pair, &areas, language)));
@@ -116,6 +110,14 @@ impl Deployment {
             height += TEXT_LINE;
         }
         Drawing { shape, height }
+    }
+
+    /// Fits the widest label of a link, unless that would leave the boxes too narrow.
+    fn strip_link_length(&self, width: f64) -> f64 {
+        let length_max = width / 5.0;
+        let labels = self.pairs().map(|pair| self.round_trip_label(pair));
+        let widest = labels.map(|label| SMALL.width(&label)).fold(0.0, f64::max);
+        (widest + PADDING).min(length_max)
     }
 
     /// Joins neighbors with a line, and the outer two regions with an arch above the third.
@@ -252,6 +254,19 @@ impl Deployment {
         }
         Drawing { shape, height: y - PADDING }
     }
+}
+
+/// The boxes of a strip's regions, in a grid whose columns are `gap` apart.
+fn strip_areas(count: usize, width: f64, gap: f64) -> Vec<Area> {
+    let columns = count.clamp(1, STRIP_COLUMNS);
+    let pitch = (width - 2.0 * STRIP_MARGIN + gap) / columns as f64;
+    let has_arch = count == STRIP_COLUMNS;
+    let grid_top = if has_arch { STRIP_ARCH_HEIGHT } else { STRIP_MARGIN };
+    Vec::from_iter((0..count).map(|region| {
+        let left = STRIP_MARGIN + (region % columns) as f64 * pitch;
+        let top = grid_top + (region / columns) as f64 * (STRIP_BOX_HEIGHT + PADDING);
+        Area { left, top, right: left + pitch - gap, bottom: top + STRIP_BOX_HEIGHT }
+    }))
 }
 
 /// A text that hides the line behind it.
