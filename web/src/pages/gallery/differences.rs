@@ -2,7 +2,9 @@
 
 use gloo::utils::document;
 use quorate_core::tr;
-use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
+use yew::{
+    Html, NodeRef, Properties, component, hook, html, use_effect_with, use_mut_ref, use_node_ref,
+};
 
 use super::side_by_side::side_by_side_list;
 use crate::platform::browser::{self, ScrollAlignment, scroll_into_view, use_is_in_view};
@@ -29,13 +31,12 @@ pub(super) fn Differences(&DifferencesProps { page }: &DifferencesProps) -> Html
 
     // The table runs its protocols, so a link to the lessons loads it only if the reader goes up.
     let place = use_node_ref();
-    let is_in_view = use_is_in_view(&place, false);
-    let was_seen = use_mut_ref(|| false);
-    *was_seen.borrow_mut() |= is_in_view;
+    let was_seen = use_was_seen(&place);
     let deferred = |part| html! { <Deferred {part} fallback={loading_text(language)} /> };
     let table = match page {
+        // This is the same table, but it also moves the focus and the scroll position to itself.
         Page::Table => deferred(DeferredComponent::ReferencePage),
-        _ if *was_seen.borrow() => deferred(DeferredComponent::ComparisonTable),
+        _ if was_seen => deferred(DeferredComponent::ComparisonTable),
         // A screen reader can get here without scrolling.
         _ => html! { <a href={Page::Table.href()}>{ tr!(language, "Comparison table") }</a> },
     };
@@ -48,6 +49,16 @@ pub(super) fn Differences(&DifferencesProps { page }: &DifferencesProps) -> Html
             </section>
         </>
     }
+}
+
+/// True once an element has been in the viewport.
+#[hook]
+fn use_was_seen(node: &NodeRef) -> bool {
+    let is_in_view = use_is_in_view(node, false);
+    let latch = use_mut_ref(|| false);
+    let was_seen = is_in_view || *latch.borrow();
+    latch.replace(was_seen);
+    was_seen
 }
 
 fn scroll_to_lessons() {

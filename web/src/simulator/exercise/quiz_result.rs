@@ -78,21 +78,23 @@ pub(super) fn LessonResult(attempt: &Attempt) -> Html {
     let lesson = &attempt.assignment.lesson;
     let ends_with_question =
         lesson.steps.last().is_some_and(|step| matches!(step.task, Task::Question(_)));
-    let is_asking = ends_with_question
+    let is_asking_last_question = ends_with_question
         && !sim.shows_summary()
         && submission(&sim).answer(score.questions - 1).is_none();
-    // The Finish button presses the first of the link to the next exercise and the submit button.
+    let has_open_questions = score.unanswered > 0;
+    // The order matters. The lesson's Finish button clicks the first element with `data-finish`,
+    // which is the link to the next exercise if there is one, and otherwise the submit button.
     html! {
         <div class="lesson-result buttons">
-            if !is_asking {
+            if !is_asking_last_question {
                 <b>{ verdict(&sim, score) }</b>
                 { next_move(&sim, &attempt.assignment, score) }
             }
             <span>
                 // The key closes the dialog when the student tries again.
-                <SubmitButton key={(score.unanswered > 0).to_string()}
+                <SubmitButton key={has_open_questions.to_string()}
                     label={tr!(sim, "Submit your answers")}>
-                    if score.unanswered > 0 {
+                    if has_open_questions {
                         { open_questions(&sim, score) }
                     } else {
                         <h3>{ score_line(&sim, score) }</h3>
