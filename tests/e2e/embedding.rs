@@ -64,10 +64,24 @@ fn only_a_cross_origin_iframe_warns_about_storage() {
     }
 }
 
+/// Stores an answer of the student s1, in the format of an earlier release.
+fn store_legacy_work(page: &Page, link: &str) -> Progress {
+    let mut work = Progress::new(StudentCopy::read(link).expect("a student link"));
+    work.submission.student_id = "s1".into();
+    work.submission.answer_mut("1").set_response(0, Response::Text("Loss".into()));
+    let key = format!("quorate-work-v1:{}", work.copy.storage_key());
+    page.evaluate_with(
+        "localStorage[arguments[0]] = arguments[1]",
+        vec![json!(key), json!(work.write())],
+    );
+    work
+}
+
 #[test]
 fn homework_is_not_begun_in_another_sites_iframe_but_can_be_finished_there() {
     let link =
         crate::assignments::link_to("title = 'A'\n[[item]]\ntype = 'text'\nquestion = 'Why?'");
+    // The course page is at 127.0.0.1, so `localhost` is another site.
     let html = format!(
         "{HEAD}<iframe title=Quorate width=1200 height=740></iframe><script>
          document.querySelector('iframe').src =
@@ -83,20 +97,13 @@ fn homework_is_not_begun_in_another_sites_iframe_but_can_be_finished_there() {
     );
 
     // An earlier release let the student answer here.
-    let mut work = Progress::new(StudentCopy::read(&link).expect("a student link"));
-    work.submission.student_id = "s1".into();
-    work.submission.answer_mut("1").set_response(0, Response::Text("Loss".into()));
-    let key = format!("quorate-work-v1:{}", work.copy.storage_key());
-    page.evaluate_with(
-        "localStorage[arguments[0]] = arguments[1]",
-        vec![json!(key), json!(work.write())],
-    );
+    let work = store_legacy_work(&page, &link);
     page.leave_frame();
     page.reload();
     page.enter_frame(0);
     page.wait_for_text("Continue as s1");
     page.select("main .is-primary").click();
-    page.select(".assignment-side .is-large").click();
+    click(&page, "Finish and submit");
     let submitted =
         page.select("dialog :is(input, textarea)").property("value").unwrap_or_default();
     assert_eq!(Submission::read(&submitted).expect("a link").answers, work.submission.answers);

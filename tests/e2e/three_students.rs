@@ -29,6 +29,10 @@ const STUDENTS: [Student; 3] = [
     Student { id: "s803", name: "Cy", node: "E" },
 ];
 const LAB: &str = "#/editor/labs/broadcast/1";
+/// The IDs of each assignment's items, which are their positions in [`Class::new`].
+const LAB_ITEM: &str = "1";
+const QUESTION_ITEM: &str = "2";
+const EXERCISE_ITEM: &str = "3";
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Incident {
@@ -126,7 +130,7 @@ impl Class {
         let latest = Turn { student: 0, assignment: 0 };
         let mut class = Self { page, links, work: Default::default(), latest };
         class.write_code();
-        class.write_answer();
+        class.write_answer(latest);
         class
     }
 
@@ -145,8 +149,8 @@ impl Class {
         self.page.find("link", "Back to assignment").click();
     }
 
-    fn write_answer(&mut self) {
-        let Turn { student, assignment } = self.latest;
+    /// Adds to the answer in the current tab, which must show this turn's assignment.
+    fn write_answer(&mut self, Turn { student, assignment }: Turn) {
         let text = format!("by {}.", STUDENTS[student].id);
         self.page.select(".item-list textarea").press(&text);
         self.page.flush_effects();
@@ -199,7 +203,7 @@ impl Class {
             page.evaluate("history.forward()");
             wait_for_id(page, id);
         }
-        self.write_answer();
+        self.write_answer(self.latest);
     }
 
     fn preview(&self) {
@@ -220,25 +224,17 @@ impl Class {
             self.write_code();
         }
         if work.answers[self.latest.assignment].is_empty() {
-            self.write_answer();
+            self.write_answer(self.latest);
         }
         self.page.find("textbox", "Student ID").overwrite(id, Key::Enter);
         self.page.find("button", "Correct my ID").click();
         press_if_asked(&self.page, "This is my work");
     }
 
-    fn take_turn(&mut self, turn: Turn, incident: Incident) {
+    /// Plays an incident that comes between opening the new tab and the usual work.
+    fn before_work(&mut self, incident: Incident, previous: Turn) {
+        let turn = self.latest;
         let Student { id, name, .. } = STUDENTS[turn.student];
-        match incident {
-            Incident::Back | Incident::NameFirst => {
-                return self.take_over_tab(turn.student, incident);
-            }
-            Incident::Preview => self.preview(),
-            _ => {}
-        }
-        let previous = std::mem::replace(&mut self.latest, turn);
-        let old_tab = self.page.open_tab("#/gallery/exercises");
-
         match incident {
             Incident::LabFirst => {
                 go_to(&self.page, LAB);
@@ -255,21 +251,32 @@ impl Class {
             Incident::StartOver => {
                 self.open_assignment(id);
                 start_over(&self.page);
+                // The code stays, because both assignments share the lab.
                 let work = &mut self.work[turn.student];
                 work.answers[turn.assignment].clear();
                 work.has_attempt[turn.assignment] = false;
             }
-            _ => {}
+            // These are played at another stage of the turn.
+            Incident::Back
+            | Incident::NameFirst
+            | Incident::Preview
+            | Incident::FailingStorage
+            | Incident::Reload
+            | Incident::Backup
+            | Incident::ClearedWhileOpen
+            | Incident::ClearedBetweenVisits => {}
         }
-        self.open_assignment(id);
-        if incident == Incident::FailingStorage {
-            self.page.evaluate(KILL_CONNECTION);
-            fill_storage(&self.page, "quorate-");
-            self.write_answer();
-            self.page.evaluate("window.isFull = false");
-        }
-        self.write_code();
-        self.write_answer();
+    }
+
+    fn write_answer_while_storage_fails(&mut self) {
+        self.page.evaluate(KILL_CONNECTION);
+        fill_storage(&self.page, "quorate-");
+        self.write_answer(self.latest);
+        self.page.evaluate("window.isFull = false");
+    }
+
+    /// Plays an incident that the finished work must survive.
+    fn after_work(&self, incident: Incident) {
         match incident {
             Incident::Reload => self.page.reload(),
             Incident::Backup => restore(&self.page, &export_progress(&self.page)),
@@ -277,58 +284,91 @@ impl Class {
             Incident::ClearedBetweenVisits => clear_between_visits(&self.page),
             _ => {}
         }
+    }
+
+    fn take_turn(&mut self, turn: Turn, incident: Incident) {
+        // A student who takes over a tab works on the assignment that it shows.
+        if matches!(incident, Incident::Back | Incident::NameFirst) {
+            return self.take_over_tab(turn.student, incident);
+        }
+        if incident == Incident::Preview {
+            self.preview();
+        }
+
+        let id = STUDENTS[turn.student].id;
+        let previous = std::mem::replace(&mut self.latest, turn);
+        let old_tab = self.page.open_tab("#/gallery/exercises");
+        self.before_work(incident, previous);
+        self.open_assignment(id);
+        if incident == Incident::FailingStorage {
+            self.write_answer_while_storage_fails();
+        }
+        self.write_code();
+        self.write_answer(turn);
+        self.after_work(incident);
         self.open_assignment(id);
 
         // The previous student finishes a sentence in the tab that they left open.
         let new_tab = self.page.switch_to_tab(old_tab);
-        self.latest = previous;
-        self.write_answer();
-        self.latest = turn;
+        self.write_answer(previous);
+        // This closes the old tab, and continues in the new one.
         self.page.close_tab(new_tab);
     }
 
-    fn check(&mut self, student: usize) {
-        let (Student { id, name, node }, work) = (STUDENTS[student], self.work[student].clone());
+    fn check(&self, student: usize) {
+        let work = &self.work[student];
         if work.code.is_empty() && work.answers.concat().is_empty() {
             return;
         }
         self.page.open_tab("#/gallery/exercises");
-        for assignment in 0..2 {
-            go_to(&self.page, &self.links[assignment]);
-            self.page.find("heading", &format!("Homework {}", assignment + 1));
-            identify(&self.page, id, name);
-            let submission = Submission::read(&submit(&self.page)).expect("a valid link");
-            self.page.find("button", "Close").click();
-            let answer = |item: &str| submission.answers.get(item).cloned().unwrap_or_default();
-            let text = match answer("2").response(0) {
-                Response::Text(text) => text.clone(),
-                Response::None | Response::Choices(_) => String::new(),
-            };
-            let attempt =
-                answer("3").solution.map(|solution| solution.entries().collect::<String>());
-            let crashed = attempt.as_deref().and_then(|actions| actions.split("crash.").nth(1));
-            assert_eq!(
-                (&*submission.student_id, &*submission.name, &answer("1").source, &text, crashed),
-                (
-                    id,
-                    name,
-                    &work.code,
-                    &work.answers[assignment],
-                    work.has_attempt[assignment].then_some(node)
-                ),
-            );
+        for assignment in 0..self.links.len() {
+            self.check_submission(Turn { student, assignment });
         }
 
-        let mut backup = String::new();
-        for line in export_progress(&self.page).lines() {
-            let text = line.split('"').nth(1).unwrap_or_default();
-            backup += &Progress::read(text).map_or(line.to_owned(), |work| format!("{work:?}"));
-        }
+        let backup = decoded_backup(&self.page);
         for own in work.answers.iter().chain([&work.code]) {
             assert!(backup.contains(own), "{own} is missing from {backup}");
         }
-        assert_only_by(id, &backup);
+        assert_only_by(STUDENTS[student].id, &backup);
     }
+
+    fn check_submission(&self, Turn { student, assignment }: Turn) {
+        let Student { id, name, node } = STUDENTS[student];
+        go_to(&self.page, &self.links[assignment]);
+        self.page.find("heading", &format!("Homework {}", assignment + 1));
+        identify(&self.page, id, name);
+        let submission = Submission::read(&submit(&self.page)).expect("a valid link");
+        self.page.find("button", "Close").click();
+        assert_eq!(&*submission.student_id, id);
+        assert_eq!(&*submission.name, name);
+
+        let work = &self.work[student];
+        let answer = |item: &str| submission.answers.get(item).cloned().unwrap_or_default();
+        assert_eq!(answer(LAB_ITEM).source, work.code, "{id}");
+
+        let text = match answer(QUESTION_ITEM).response(0) {
+            Response::Text(text) => text.clone(),
+            Response::None | Response::Choices(_) => String::new(),
+        };
+        assert_eq!(text, work.answers[assignment], "{id}");
+
+        // The only action is in the form that a link has, which ends like `crash.C`.
+        let attempt =
+            answer(EXERCISE_ITEM).solution.map(|solution| solution.entries().collect::<String>());
+        let crashed = attempt.as_deref().and_then(|actions| actions.split("crash.").nth(1));
+        assert_eq!(crashed, work.has_attempt[assignment].then_some(node), "{id}");
+    }
+}
+
+/// Exports the backup as text that can be searched. The work on an assignment is an encoded string
+/// in quotes, and every other line is kept as it is.
+fn decoded_backup(page: &Page) -> String {
+    let mut backup = String::new();
+    for line in export_progress(page).lines() {
+        let quoted = line.split('"').nth(1).unwrap_or_default();
+        backup += &Progress::read(quoted).map_or(line.to_owned(), |work| format!("{work:?}"));
+    }
+    backup
 }
 
 /// Plays one turn for each incident, in an order that the seed decides.
