@@ -64,10 +64,19 @@ fn markdown(page: &Page) -> Vec<String> {
     table.lines().map(str::to_owned).collect()
 }
 
+/// The first time in a region's line of a Markdown table, which is the median of all clients.
+fn median_milliseconds(table: &[String], region: &str) -> u32 {
+    let line = table.iter().find(|line| line.starts_with(&format!("| {region}")));
+    let time = line.and_then(|line| line.split(" ms").next()?.rsplit(' ').next());
+    time.and_then(|time| time.parse().ok()).unwrap_or_else(|| panic!("{region}: {table:#?}"))
+}
+
 #[test]
 fn the_keyboard_places_five_replicas_so_that_no_lost_region_stops_writes() {
     let page = open_form("#/compare/leader-placement");
+    // Vary nothing, instead of the leader's region.
     step(&page, "Vary", Key::Up, 1);
+    // The form rejects this name, and moves the focus to a button that offers a valid one.
     page.find("textbox", "Name of region 1").overwrite("us-east-1", Key::Enter);
     page.wait_until("the offer", "return document.activeElement.textContent.includes('useast')");
     edit(&page, || page.press(&char::from(Key::Enter).to_string()));
@@ -80,18 +89,16 @@ fn the_keyboard_places_five_replicas_so_that_no_lost_region_stops_writes() {
     press(&page, "Add a replica to useast");
     wait_for_heading(&page, "5 replicas in 3 regions");
 
+    // Vary the leader's region again, and keep only Raft.
     step(&page, "Vary", Key::Down, 1);
     for row in ["Multi-Paxos", "ZAB", "Totem", "Anti-entropy"] {
         press(&page, &format!("Remove the row {row}"));
     }
     let table = markdown(&page);
-    let median = |region: &str| -> u32 {
-        let line = table.iter().find(|line| line.starts_with(&format!("| {region}")));
-        let time = line.and_then(|line| line.split(" ms").next()?.rsplit(' ').next());
-        time.and_then(|time| time.parse().ok()).unwrap_or_else(|| panic!("{region}: {table:#?}"))
-    };
+    let median = |region: &str| median_milliseconds(&table, region);
     assert!(median("useast") < median("paris") && median("paris") < median("tokyo"), "{table:#?}");
 
+    // Vary the lost region. Only useast has a majority, until one of its replicas moves.
     step(&page, "Vary", Key::Down, 2);
     let stopped = |page: &Page| {
         let lines = markdown(page).into_iter().filter(|line| line.contains("Never resumes"));
