@@ -7,15 +7,15 @@ use quorate_scenario::CurveScript;
 
 use crate::native::{ROUNDS, Stopwatch};
 
-fn curve(script: &str) -> Curve {
+pub(crate) fn curve(script: &str) -> Curve {
     let source = CurveScript::decode(script, PROTOCOLS).expect("the script should parse");
     let defaults = Vec::from_iter(COMPARED_PROTOCOLS.iter().filter_map(|id| find(id)));
     Curve::new(source, &defaults, Language::English).expect("it is valid")
 }
 
 /// The shortest CPU time of several attempts, in milliseconds.
-fn fastest(work: impl Fn()) -> f64 {
-    let times = (0..5 * ROUNDS).map(|_| {
+pub(crate) fn fastest(work: impl Fn()) -> f64 {
+    let times = (0..ROUNDS).map(|_| {
         let start = Stopwatch::start();
         work();
         start.seconds() * 1e3

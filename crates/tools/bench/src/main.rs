@@ -5,7 +5,11 @@ mod comparison;
 #[cfg(not(target_arch = "wasm32"))]
 mod grading;
 #[cfg(not(target_arch = "wasm32"))]
+mod memory;
+#[cfg(not(target_arch = "wasm32"))]
 mod model_checking;
+#[cfg(not(target_arch = "wasm32"))]
+mod overload;
 #[cfg(not(target_arch = "wasm32"))]
 mod scaling;
 
@@ -42,6 +46,7 @@ mod native {
     use crate::comparison::bench_comparison;
     use crate::grading::bench_grading;
     use crate::model_checking::{bench_model_checking, print_peak_memory, threads};
+    use crate::overload::{self, bench_overload};
     use crate::scaling::bench_scaling;
 
     /// Measures this process's CPU time, to reduce noise from other processes.
@@ -82,6 +87,8 @@ mod native {
             Some("members") => bench_membership(),
             Some("rumors") => rumors(),
             Some("compare") => bench_comparison(),
+            Some("overload") => bench_overload(),
+            Some("overload-memory") => overload::print_peak_memory(&arguments[1]),
             Some("grading") => bench_grading(),
             _ => {
                 workload();
@@ -100,6 +107,7 @@ mod native {
                 seeks();
                 bench_grading();
                 bench_comparison();
+                bench_overload();
             }
         }
     }

@@ -4,6 +4,7 @@ use quorate_bench::two_phase::TwoPhase;
 use quorate_bench::{explore_protocol, explore_two_phase};
 use stateright::{Checker, Model};
 
+use crate::memory::{measure_peak_kilobytes, print_peak_kilobytes};
 use crate::native::Stopwatch;
 
 /// Repetitions per measurement.
@@ -40,7 +41,8 @@ pub(crate) fn bench_model_checking() {
     }
     for ((seconds, states), (name, _)) in best.into_iter().zip(WORKLOADS) {
         let rate = states as f64 / seconds;
-        let bytes = measure_peak_kilobytes(name).unwrap_or(0.0) * 1_024.0 / states as f64;
+        let kilobytes = measure_peak_kilobytes(&["memory", name]).unwrap_or(f64::NAN);
+        let bytes = kilobytes * 1_024.0 / states as f64;
         println!("  {name:28} {states:>8} states {rate:>9.0} states/s {bytes:>4.0} bytes/state");
     }
 }
@@ -64,19 +66,10 @@ pub(crate) fn threads() {
     }
 }
 
-/// Runs one workload in a child process and returns its peak memory usage.
-fn measure_peak_kilobytes(workload: &str) -> Option<f64> {
-    let program = std::env::current_exe().ok()?;
-    let output = std::process::Command::new(program).args(["memory", workload]).output().ok()?;
-    String::from_utf8(output.stdout).ok()?.trim().parse().ok()
-}
-
 /// Runs one workload and prints this process's peak memory usage in kilobytes, if it is available.
 pub(crate) fn print_peak_memory(workload: &str) {
     let found = WORKLOADS.into_iter().find(|(name, _)| *name == workload);
     let (_, search) = found.expect("the workload should exist");
     std::hint::black_box(search());
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-    println!("{}", line.and_then(|line| line.split_whitespace().next()).unwrap_or_default());
+    print_peak_kilobytes();
 }
