@@ -1,6 +1,8 @@
 //! What a script says, divided into the form's fields and the rest.
 
+use quorate_comparison::Figure;
 use quorate_core::Tick;
+use quorate_simulator::Costs;
 
 use crate::lines::Line;
 use crate::placement::Placement;
@@ -20,7 +22,7 @@ pub(crate) struct Design {
     pub(crate) values: Vec<String>,
     /// The `vary` and `with` lines, unless the form writes them.
     pub(crate) variables: Vec<Line>,
-    pub(crate) plot: Vec<String>,
+    pub(crate) plot: Vec<Figure>,
     /// The words of the first row that all rows inherit.
     pub(crate) conditions: Vec<String>,
     /// There is at least one.
@@ -30,6 +32,7 @@ pub(crate) struct Design {
     pub(crate) delays: Field<Vec<Delay>>,
     /// The name of the leader's region, or `None` for the default.
     pub(crate) leader: Field<Option<String>>,
+    pub(crate) costs: Field<Option<Costs>>,
     pub(crate) fault: Field<Option<Fault>>,
     pub(crate) requests: Field<Requests>,
     pub(crate) end: Field<Tick>,

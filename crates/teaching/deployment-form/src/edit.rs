@@ -4,7 +4,7 @@ use quorate_comparison::Figure;
 use quorate_core::{AnyProtocol, Language, Transport, tr};
 
 use crate::design::Design;
-use crate::{FaultKind, Refusal, Vary};
+use crate::{CostOption, FaultKind, Refusal, Vary};
 
 /// One change. Regions, rows and parameters are given by their index, and texts are as typed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,6 +29,8 @@ pub enum Edit {
     FaultEnd(String),
     Rate(String),
     Reads(String),
+    CountCosts(bool),
+    Cost(CostOption, String),
     Vary(Vary),
     Values(String),
     Plot(Vec<Figure>),
@@ -72,11 +74,11 @@ impl Design {
             Edit::FaultEnd(text) => self.set_fault_end(text, language)?,
             Edit::Rate(text) => self.requests.edit(language)?.set_rate(text, language)?,
             Edit::Reads(text) => self.requests.edit(language)?.set_reads(text, language)?,
+            Edit::CountCosts(is_on) => self.count_costs(*is_on, language)?,
+            Edit::Cost(option, text) => self.set_cost(*option, text, language)?,
             Edit::Vary(vary) => self.set_vary(*vary, language)?,
             Edit::Values(text) => self.set_values(text, language)?,
-            Edit::Plot(figures) => {
-                self.plot = figures.iter().map(|figure| figure.id().to_owned()).collect();
-            }
+            Edit::Plot(figures) => self.plot.clone_from(figures),
         }
 
         self.check_placements(language)?;

@@ -1,7 +1,7 @@
 //! What the form shows.
 
 use quorate_core::{AnyProtocol, Transport};
-use quorate_simulator::Setup;
+use quorate_simulator::{Costs, Setup};
 
 use crate::read::shared;
 use crate::rows::Setting;
@@ -41,6 +41,7 @@ impl Form {
             }
             Edit::Rate(_) => self.rate().value().is_some(),
             Edit::Reads(_) => self.reads().value().is_some(),
+            Edit::Cost(..) => matches!(self.costs(), Field::Value(Some(_))),
             Edit::Plot(figures) => self.curve.is_varied() && !figures.is_empty(),
             _ => true,
         }
@@ -158,6 +159,12 @@ impl Form {
             }
             _ => Field::InScript,
         }
+    }
+
+    /// The costs, if they are counted.
+    #[must_use]
+    pub const fn costs(&self) -> Field<Option<Costs>> {
+        self.design.costs
     }
 
     /// What varies.

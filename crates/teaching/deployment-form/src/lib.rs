@@ -4,6 +4,7 @@
 //! the fields can express, and keeps all others as they are. [`Form::apply`] makes one [`Edit`],
 //! writes the script again, and reads the result. So a form always shows a script that runs.
 
+mod cost;
 mod design;
 mod edit;
 mod fault;
@@ -25,6 +26,7 @@ use quorate_comparison::Curve;
 use quorate_core::{AnyProtocol, Language, tr};
 use quorate_scenario::{CurveScript, Position, ScenarioError};
 
+pub use cost::CostOption;
 use design::Design;
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};

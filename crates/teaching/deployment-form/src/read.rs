@@ -76,6 +76,8 @@ fn offered_curve(curve: &Curve, varied: &Variable) -> Option<Design> {
     (design.can_vary(vary) && design.points(vary) == varied.values).then_some(design)
 }
 
+/// Reads a script that describes `points`, which are some or all of the curve's. Returns `None` if
+/// its lines or rows cannot be told apart.
 fn read(script: &str, curve: &Curve, points: &[Comparison]) -> Option<Design> {
     let Lines { title, comments, variables, rows, actions } = Lines::split(script)?;
     let scenario = points[0].scenario();
@@ -89,38 +91,21 @@ fn read(script: &str, curve: &Curve, points: &[Comparison]) -> Option<Design> {
         vary: Field::Value(Vary::Nothing),
         values: Vec::new(),
         variables,
-        plot: curve.source.plot.clone(),
+        plot: if curve.source.plot.is_empty() { Vec::new() } else { curve.plot.clone() },
         conditions: Vec::new(),
         rows: points[0].rows.iter().map(|row| Row::new(row.scenario.setup)).collect(),
         regions: names.enumerate().map(|(id, name)| Region { id, name }).collect(),
         placement: Field::InScript,
         delays: Field::InScript,
         leader: Field::InScript,
+        costs: Field::InScript,
         fault: Field::InScript,
         requests: Field::InScript,
         end: Field::InScript,
         kept: actions,
     };
     design.read_rows(&rows)?;
-
-    let is_site = |line: &Line| line.verb() == "site";
-    design.placement = design.take(is_site, |design, lines| design.read_placement(lines, points));
-    design.delays = design.take(is_initial_delay, |design, lines| {
-        lines.iter().map(|line| design.read_delay(line, scenario)).collect()
-    });
-    let is_leader = |line: &Line| line.verb() == "leader";
-    design.leader = design.take(is_leader, |design, lines| design.read_leader(lines, points));
-    let is_probe = |line: &Line| line.verb() == "probe";
-    design.requests = design.take(is_probe, |_, lines| read_requests(lines, points));
-    design.fault = design.take(is_fault, |design, lines| match lines {
-        [] => Some(None),
-        lines => design.read_fault(lines).map(Some),
-    });
-    let is_end = |line: &Line| line.verb() == "end";
-    design.end = design.take(is_end, |_, lines| match lines {
-        [line] => line.time(),
-        _ => shared(points.iter().map(|point| end_time(point.scenario()).tick)),
-    });
+    design.take_fields(points);
     Some(design)
 }
 
@@ -135,7 +120,7 @@ fn is_initial_delay(line: &Line) -> bool {
 }
 
 fn is_fault(line: &Line) -> bool {
-    let is_field = matches!(line.verb(), "site" | "leader" | "probe" | "end");
+    let is_field = matches!(line.verb(), "site" | "leader" | "cost" | "probe" | "end");
     !(is_field || is_initial_delay(line) || line.is_request())
         && !(line.is_comment() || line.is_annotation())
 }
@@ -147,6 +132,34 @@ fn leading_region(point: &Comparison) -> Option<String> {
 }
 
 impl Design {
+    /// Moves each kind of line from the kept ones into its field.
+    fn take_fields(&mut self, points: &[Comparison]) {
+        // The leader is read after the placement, which tells the region of a node.
+        let is_site = |line: &Line| line.verb() == "site";
+        self.placement = self.take(is_site, |design, lines| design.read_placement(lines, points));
+        let is_leader = |line: &Line| line.verb() == "leader";
+        self.leader = self.take(is_leader, |design, lines| design.read_leader(lines, points));
+
+        self.delays = self.take(is_initial_delay, |design, lines| {
+            lines.iter().map(|line| design.read_delay(line, points[0].scenario())).collect()
+        });
+        let is_cost = |line: &Line| line.verb() == "cost";
+        self.costs =
+            self.take(is_cost, |_, _| shared(points.iter().map(|point| point.rows[0].costs())));
+        let is_probe = |line: &Line| line.verb() == "probe";
+        self.requests = self.take(is_probe, |_, lines| read_requests(lines, points));
+        self.fault = self.take(is_fault, |design, lines| match lines {
+            // The field can say that there is no fault.
+            [] => Some(None),
+            lines => design.read_fault(lines).map(Some),
+        });
+        let is_end = |line: &Line| line.verb() == "end";
+        self.end = self.take(is_end, |_, lines| match lines {
+            [line] => line.time(),
+            _ => shared(points.iter().map(|point| end_time(point.scenario()).tick)),
+        });
+    }
+
     /// Moves some of the kept lines into a field, if it can express them.
     fn take<T>(
         &mut self,

@@ -16,6 +16,14 @@ use crate::{Field, Refusal};
 const WRITES_BEFORE_LOSS: f64 = 10.0;
 const WRITES_AFTER_LOSS: f64 = 40.0;
 
+/// The period of the requests when their rate varies. At thousands a second, a longer one would
+/// keep the user waiting.
+const LOAD_TEST_TIME: Tick = 2 * SECOND;
+/// The time in which an overloaded cluster can then work off its backlog, without retries.
+const BACKLOG_TIME: Tick = 10 * SECOND;
+/// With hundreds of concurrent requests for one key, a check could not reach a verdict.
+const LOAD_TEST_KEYS: u32 = 100;
+
 /// The only probe of a script.
 #[derive(Clone)]
 pub(crate) struct Requests {
@@ -76,6 +84,13 @@ impl Requests {
         Ok(())
     }
 
+    /// Does nothing if the script already has the option.
+    fn add_option(&mut self, name: &str, value: String) {
+        if self.options.iter().all(|[typed, _]| typed != name) {
+            self.options.push([name.to_owned(), value]);
+        }
+    }
+
     /// The requests per second of all clients.
     pub(crate) fn rate(&self, clients: usize) -> f64 {
         match self.probe.pace {
@@ -106,6 +121,26 @@ impl Design {
         if let Field::Value(end) = &mut self.end {
             *end = last.max(*end);
         }
+    }
+
+    /// Makes the run one that can have a knee: it has costs, and a short probe without a fault.
+    pub(crate) fn prepare_load_test(&mut self, language: Language) -> Result<(), Refusal> {
+        let has_sizes = self.rows.iter().all(|row| row.setup.protocol.has_payloads());
+        if has_sizes && !self.has_costs() {
+            self.count_costs(true, language)?;
+        }
+        // What the script sets may need the whole run.
+        let (Field::Value(fault), Field::Value(end)) = (&mut self.fault, &mut self.end) else {
+            return Ok(());
+        };
+        *fault = None;
+        let requests = self.requests.edit(language)?;
+        let until = requests.from + LOAD_TEST_TIME;
+        requests.until = Some(until);
+        requests.add_option("keys", LOAD_TEST_KEYS.to_string());
+        requests.add_option("timeout", duration(BACKLOG_TIME));
+        *end = (until + BACKLOG_TIME).max(*end);
+        Ok(())
     }
 
     /// Lets every client write often enough before and after the loss of a region.

@@ -30,7 +30,7 @@ pub(crate) fn duration(time: Tick) -> String {
 }
 
 /// Reads a time, whose unit is `unit` unless it has its own.
-fn time(text: &str, unit: &str) -> Option<Tick> {
+pub(crate) fn time(text: &str, unit: &str) -> Option<Tick> {
     let text = text.trim();
     parse_duration_with_unit(text).or_else(|| parse_duration_with_unit(&format!("{text}{unit}")))
 }

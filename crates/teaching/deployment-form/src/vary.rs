@@ -1,7 +1,7 @@
 //! The variables that the form offers.
 
 use quorate_comparison::Figure;
-use quorate_core::{Language, Phrase, phrase, tr};
+use quorate_core::{Language, Phrase, Tick, phrase, tr};
 use quorate_scenario::Variable;
 use quorate_scenario::limits::{NODES_MAX, POINTS_MAX, RATE_MAX};
 
@@ -85,7 +85,7 @@ impl Vary {
         match self {
             Self::Nothing | Self::Leader | Self::Replicas | Self::LostRegion => "",
             Self::Nodes => "3 5 7",
-            Self::Rate => "10 30 100 300",
+            Self::Rate => "250 500 1000 2000 4000",
             Self::Loss => "0% 1% 5% 10%",
             Self::ElectionTimeout => "150 300 600 1200 2400",
         }
@@ -97,7 +97,8 @@ impl Vary {
             Self::Leader => &[Figure::WriteP50],
             Self::Replicas => &[Figure::WriteP50, Figure::ReadP50],
             Self::LostRegion => &[Figure::WriteStall],
-            Self::Nodes | Self::Rate => &[Figure::WriteP50, Figure::MessagesPerRequest],
+            Self::Nodes => &[Figure::WriteP50, Figure::MessagesPerRequest],
+            Self::Rate => &[Figure::WriteP50, Figure::Throughput, Figure::Load],
             Self::Loss => &[Figure::WriteP50, Figure::WriteStall],
             Self::ElectionTimeout => &[Figure::LeaderChanges, Figure::WriteStall],
         }
@@ -150,12 +151,33 @@ impl Design {
         }
     }
 
+    /// After a refusal, the design is half changed, and must be discarded.
     pub(crate) fn set_vary(&mut self, vary: Vary, language: Language) -> Result<(), Refusal> {
-        let old = *self.vary.edit(language)?;
+        let old = std::mem::replace(self.vary.edit(language)?, vary);
         if old == vary {
             return Ok(());
         }
-        match old {
+        self.clear_varied(old);
+        match vary {
+            Vary::LostRegion => self.vary_fault(FaultKind::Crash, LEAD_TIME, language)?,
+            Vary::Loss => self.vary_fault(FaultKind::Loss, 0, language)?,
+            Vary::Rate => self.prepare_load_test(language)?,
+            _ => {}
+        }
+
+        self.values = vary.first_values().split_whitespace().map(str::to_owned).collect();
+        let has_reads =
+            self.requests.value().is_none_or(|requests| requests.probe.reads.per_mille() > 0);
+        let has_costs = self.has_costs();
+        self.plot = vary.first_plot().to_vec();
+        self.plot.retain(|figure| has_reads || *figure != Figure::ReadP50);
+        self.plot.retain(|figure| has_costs || !figure.needs_cost());
+        Ok(())
+    }
+
+    /// Removes what only the variable had set.
+    fn clear_varied(&mut self, vary: Vary) {
+        match vary {
             Vary::LostRegion | Vary::Loss => self.fault = Field::Value(None),
             Vary::ElectionTimeout => {
                 for row in &mut self.rows {
@@ -166,18 +188,17 @@ impl Design {
             }
             _ => {}
         }
+    }
 
-        self.vary = Field::Value(vary);
-        self.values = vary.first_values().split_whitespace().map(str::to_owned).collect();
-        self.plot = vary.first_plot().iter().map(|figure| figure.id().to_owned()).collect();
-        if self.requests.value().is_some_and(|requests| requests.probe.reads.per_mille() == 0) {
-            self.plot.retain(|id| id != Figure::ReadP50.id());
-        }
-        let (kind, from) = match vary {
-            Vary::LostRegion => (FaultKind::Crash, self.first_request() + LEAD_TIME),
-            Vary::Loss => (FaultKind::Loss, self.first_request()),
-            _ => return Ok(()),
-        };
+    /// Starts a lasting fault `delay` after the first request. The variable becomes its target when
+    /// the script is written.
+    fn vary_fault(
+        &mut self,
+        kind: FaultKind,
+        delay: Tick,
+        language: Language,
+    ) -> Result<(), Refusal> {
+        let from = self.first_request() + delay;
         *self.fault.edit(language)? =
             Some(Fault { kind, target: String::new(), from, until: None });
         Ok(())

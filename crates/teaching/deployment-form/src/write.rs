@@ -7,7 +7,7 @@ use crate::design::{Delay, Design};
 use crate::lines::Line;
 use crate::rows::Setting;
 use crate::values::duration;
-use crate::{Field, Vary};
+use crate::{Field, Vary, cost};
 
 impl Design {
     pub(crate) fn script(&self) -> String {
@@ -24,7 +24,8 @@ impl Design {
             lines.push(format!("{keyword} {name} {}", values.join(" ")));
         }
         if !self.plot.is_empty() {
-            lines.push(format!("plot {}", self.plot.join(" ")));
+            let ids = Vec::from_iter(self.plot.iter().map(|figure| figure.id()));
+            lines.push(format!("plot {}", ids.join(" ")));
         }
         lines.extend(header);
         lines.extend(design.actions(sites).into_iter().map(|line| line.text));
@@ -82,6 +83,9 @@ impl Design {
             let mut bounds = vec![duration(*min), duration(*max)];
             bounds.dedup();
             setup.push(format!("delay {} {}", regions.join("-"), bounds.join("-")));
+        }
+        if let Field::Value(Some(costs)) = self.costs {
+            setup.push(cost::action(costs));
         }
         if let Field::Value(Some(region)) = &self.leader {
             setup.push(format!("leader {region}"));

@@ -1,9 +1,9 @@
 //! Single edits, and the built-in scripts.
 
 use quorate_catalog::CLIENT_SCENARIOS;
-use quorate_comparison::Deployment;
+use quorate_comparison::{Deployment, Figure};
 use quorate_core::Language;
-use quorate_deployment_form::{Edit, FaultKind, Field, Form, Vary};
+use quorate_deployment_form::{CostOption, Edit, FaultKind, Field, Form, Vary};
 
 use crate::common::{builtin, edited, open, refusal, rename, try_open};
 
@@ -22,29 +22,67 @@ fn parameter(form: &Form, row: usize, id: &str) -> (usize, Field<u32>) {
     (index, rows[row].parameters[index])
 }
 
-fn has_costs(script: &str) -> bool {
-    script.contains("\n0 cost ")
-}
-
 #[test]
 fn an_edit_keeps_the_costs() {
-    for scenario in CLIENT_SCENARIOS.iter().filter(|scenario| has_costs(scenario.script)) {
-        let form = builtin(scenario.id);
+    for id in ["saturation", "cluster-size", "basic-paxos-cost", "anti-entropy-cost"] {
+        let form = builtin(id);
         let next = edited(&form, &[Edit::Plot(form.curve().plot[..1].to_vec())]);
-        assert_eq!(next.curve().points, form.curve().points, "{}", scenario.id);
-        assert!(next.kept_lines().iter().any(|line| line.starts_with("0 cost ")));
+        assert_eq!(next.curve().points, form.curve().points, "{id}");
+        assert_eq!(next.costs(), Field::Value(form.curve().points[0].rows[0].costs()), "{id}");
+        assert_eq!(next.fault(), Field::Value(None), "{id}");
     }
 }
 
 #[test]
+fn a_cost_is_read_as_people_type_it() {
+    let form = edited(&builtin("west-cut-off"), &[Edit::CountCosts(true)]);
+    let cost = |option, text: &str| Edit::Cost(option, text.to_owned());
+    let typed = [
+        cost(CostOption::Message, "5 µs"),
+        cost(CostOption::Entry, "25"),
+        cost(CostOption::Bandwidth, "12.5 MB/s"),
+        cost(CostOption::Value, "2 KB"),
+    ];
+    let form = edited(&form, &typed);
+    assert_has_lines(&form, &["0 cost message 5us entry 25us bandwidth 12500kB value 2kB"]);
+    let unlimited = [cost(CostOption::Bandwidth, ""), cost(CostOption::Value, "100 B")];
+    assert_has_lines(&edited(&form, &unlimited), &["0 cost message 5us entry 25us value 100"]);
+
+    // Bits are not taken for bytes.
+    assert!(refusal(&form, &cost(CostOption::Bandwidth, "100Mb")).message.contains("bytes"));
+    assert!(refusal(&form, &cost(CostOption::Message, "2s")).message.contains("at most 1s"));
+}
+
+#[test]
+fn varying_the_rate_turns_costs_on_and_turning_them_off_drops_their_figures() {
+    let form = edited(&builtin("west-cut-off"), &[Edit::Vary(Vary::Rate)]);
+    assert!(form.curve().has_costs());
+    assert_eq!(form.fault(), Field::Value(None));
+    assert_eq!(edited(&form, &[Edit::CountCosts(false)]).curve().plot, [Figure::WriteP50]);
+
+    // Passing the choice with the arrow keys leaves no trace.
+    let passed = edited(&form, &[Edit::Vary(Vary::Nothing)]);
+    assert_eq!(passed.curve().points, builtin("west-cut-off").curve().points);
+}
+
+#[test]
+fn a_cost_that_varies_is_set_in_the_script() {
+    let form = open("vary t 1us 9us\nraft nodes=3 clients=1\n0 cost message $t\n5s end");
+    assert_eq!(form.costs(), Field::InScript);
+    assert_eq!(form.kept_lines(), ["vary t 1us 9us", "0 cost message $t"]);
+}
+
+#[test]
 fn every_built_in_script_can_be_edited() {
-    for scenario in CLIENT_SCENARIOS.iter().filter(|scenario| !has_costs(scenario.script)) {
+    for scenario in CLIENT_SCENARIOS.iter().filter(|scenario| scenario.id != "anti-entropy-cost") {
         let form = builtin(scenario.id);
         let expected = match scenario.id {
             "leader-placement" => Vary::Leader,
             "replica-placement" => Vary::Replicas,
             "lost-region" => Vary::LostRegion,
             "election-timeout" => Vary::ElectionTimeout,
+            "saturation" | "basic-paxos-cost" => Vary::Rate,
+            "cluster-size" => Vary::Nodes,
             _ => Vary::Nothing,
         };
         assert_eq!(form.vary(), Field::Value(expected), "{}", scenario.id);

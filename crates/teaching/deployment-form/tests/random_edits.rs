@@ -5,7 +5,7 @@ use quorate_comparison::{Deployment, Figure, Row};
 use quorate_core::random::below;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{NodeId, Transport};
-use quorate_deployment_form::{Edit, Fault, FaultKind, Field, Form, Vary};
+use quorate_deployment_form::{CostOption, Edit, Fault, FaultKind, Field, Form, Vary};
 use quorate_scenario::{parse_action, parse_timestamp};
 use quorate_simulator::{Action, Pace, Record, Run, Targets, Timestamp};
 use quorate_test_tiers::seeds;
@@ -13,6 +13,7 @@ use quorate_test_tiers::seeds;
 use crate::common::{open, rename};
 
 const EDITS: usize = 25;
+const PARAMETERS_EDITED: usize = 8;
 const NAMES: [&str; 7] = ["tokyo", "east", "n", "regions", "mmmmmmmmmmmm", "us-east-1", "$x #"];
 const NUMBERS: [&str; 11] = ["0", "1", "4", "7", "20", "50", "100", "400", "0.5", "", "1 $x"];
 
@@ -45,7 +46,8 @@ impl Draws {
 
     fn edit(&mut self, form: &Form) -> Edit {
         let regions = Deployment::of(form.curve()).regions().len();
-        let (region, other) = (self.below(regions), self.below(regions));
+        let region = self.below(regions);
+        let neighbor = (region + 1 + self.below(2)) % regions;
         let row = self.below(form.curve().width());
         let number = self.pick(&NUMBERS).to_owned();
         let edits = [
@@ -54,23 +56,27 @@ impl Draws {
             rename(region, self.pick(&NAMES)),
             Edit::AddReplica(region),
             Edit::RemoveReplica(region),
-            Edit::RoundTrip {
-                regions: [region, (region + 1 + other % 2) % regions],
-                milliseconds: number.clone(),
-            },
+            Edit::RoundTrip { regions: [region, neighbor], milliseconds: number.clone() },
             Edit::Leader(region),
             Edit::AddRow,
             Edit::RemoveRow(row),
             Edit::Protocol { row, id: self.pick(COMPARED_PROTOCOLS) },
             Edit::Transport { row, transport: self.pick(&[Transport::Tcp, Transport::Datagram]) },
-            Edit::Parameter { row, parameter: self.below(8), value: number.clone() },
+            Edit::Parameter {
+                row,
+                parameter: self.below(PARAMETERS_EDITED),
+                value: number.clone(),
+            },
             Edit::ResetParameters(row),
-            Edit::Fault(FaultKind::ALL.get(self.below(5)).copied()),
+            Edit::Fault(FaultKind::ALL.get(self.below(FaultKind::ALL.len() + 1)).copied()),
             Edit::FaultTarget(self.pick(&["leader", "east", "west", "2"]).to_owned()),
             Edit::FaultStart(number.clone()),
             Edit::FaultEnd(number.clone()),
             Edit::Rate(number.clone()),
             Edit::Reads(number.clone()),
+            Edit::CountCosts(self.pick(&[true, true, false])),
+            Edit::Cost(self.pick(&CostOption::ALL), number.clone()),
+            // A variable changes the most, so it is drawn twice as often.
             Edit::Vary(self.pick(&Vary::ALL)),
             Edit::Vary(self.pick(&Vary::ALL)),
             Edit::Values(format!("{number} 3 5")),
@@ -106,9 +112,12 @@ fn assert_shown_is_run(form: &Form) {
                 assert_eq!(shown.parse(), Ok(probe.reads.per_mille() as f64 / 10.0));
             }
         }
+        if let Field::Value(shown) = form.costs() {
+            assert_eq!(shown, row.costs());
+        }
         let Field::Value(fault) = form.fault() else { continue };
         let faults = actions().filter(|scheduled| match scheduled.action {
-            Action::Site { .. } | Action::Leader(_) | Action::Probe(_) => false,
+            Action::Site { .. } | Action::Leader(_) | Action::Probe(_) | Action::Cost(_) => false,
             Action::Request { .. } | Action::RequestVia { .. } => false,
             Action::Delay { .. } => scheduled.at.tick > 0,
             _ => true,
@@ -122,7 +131,7 @@ fn assert_shown_is_run(form: &Form) {
 fn assert_effect(before: &Form, edit: &Edit, after: &Form) {
     let fault = || after.fault().value().cloned().flatten();
     let setup = |row: usize| after.curve().points[0].rows[row].scenario.setup;
-    let change = |region| {
+    let replicas_gained = |region| {
         let name = region_name(before, region);
         let [old, new] = [before, after].map(|form| replicas(form, name.as_deref()).len() as i64);
         new - old
@@ -132,24 +141,17 @@ fn assert_effect(before: &Form, edit: &Edit, after: &Form) {
         _ => assert_eq!(after.vary(), before.vary()),
     }
     match edit {
-        Edit::AddReplica(region) if before.can_edit_replicas() => assert_eq!(change(*region), 1),
-        Edit::RemoveReplica(region) if before.can_edit_replicas() => {
-            assert_eq!(change(*region), -1);
-        }
+        Edit::AddReplica(region) => assert_eq!(replicas_gained(*region), 1),
+        Edit::RemoveReplica(region) => assert_eq!(replicas_gained(*region), -1),
         Edit::RenameRegion { region, name } => {
             assert_eq!(region_name(after, *region).as_ref(), Some(name));
         }
-        Edit::RoundTrip { regions, milliseconds } if regions[0] != regions[1] => {
-            let [one, other] =
-                regions.map(|region| replicas(after, region_name(after, region).as_deref()));
-            let (Some(one), Some(other)) = (one.first(), other.first()) else { return };
-            let scenario = &first_row(after).scenario;
-            let mut run = Run::unchecked(&scenario.setup, &scenario.actions);
-            run.run_until(Timestamp::at(0), u64::MAX, &mut Record::default());
-            let (delay, _) = run.world().link_delay(*other, *one).expect("the link has a delay");
-            assert_eq!(milliseconds.parse(), Ok(2.0 * delay as f64 / MILLISECOND as f64));
+        Edit::RoundTrip { regions, milliseconds } => {
+            if let Some(simulated) = round_trip_milliseconds(after, *regions) {
+                assert_eq!(milliseconds.parse(), Ok(simulated));
+            }
         }
-        Edit::Leader(region) if before.can_edit_leader() => {
+        Edit::Leader(region) => {
             let deployment = Deployment::of(after.curve());
             assert!(deployment.is_led_from(*region) || !deployment.has_leaders());
         }
@@ -164,8 +166,28 @@ fn assert_effect(before: &Form, edit: &Edit, after: &Form) {
         Edit::Rate(rate) => assert_eq!(after.rate().value(), Some(rate)),
         Edit::Reads(reads) => assert_eq!(after.reads().value(), Some(reads)),
         Edit::Plot(figures) => assert_eq!(after.curve().plot, *figures),
+        Edit::CountCosts(is_on) => assert_eq!(after.curve().has_costs(), *is_on),
+        Edit::Cost(option, number) => {
+            let costs = first_row(after).costs().expect("the costs are counted");
+            assert_eq!(option.text(costs).trim_end_matches("us"), number);
+        }
+        // The tests of single edits check the others.
         _ => {}
     }
+}
+
+/// The simulator's round trip between two regions, if they differ and both have replicas.
+fn round_trip_milliseconds(form: &Form, regions: [usize; 2]) -> Option<f64> {
+    let [one, other] =
+        regions.map(|region| replicas(form, region_name(form, region).as_deref()).first().copied());
+    if one == other {
+        return None;
+    }
+    let scenario = &first_row(form).scenario;
+    let mut run = Run::unchecked(&scenario.setup, &scenario.actions);
+    run.run_until(Timestamp::at(0), u64::MAX, &mut Record::default());
+    let (shortest, _) = run.world().link_delay(other?, one?).expect("the link has a delay");
+    Some(2.0 * shortest as f64 / MILLISECOND as f64)
 }
 
 /// The nodes and clients that a line names by letter, or nothing if it needs its script to parse.

@@ -1,15 +1,16 @@
-//! The fields below the diagram: the rows, the fault, the requests and the variable.
+//! The fields below the diagram: the rows, the fault, the requests, the costs and the variable.
 
 use quorate_comparison::{Curve, Figure};
 use quorate_core::{Language, tr};
-use quorate_deployment_form::{Edit, Fault, FaultKind, Form, Vary, seconds};
+use quorate_deployment_form::{CostOption, Edit, Fault, FaultKind, Form, Vary, seconds};
 use quorate_scenario::limits::PLOTS_MAX;
+use quorate_simulator::Costs;
 use yew::{Callback, Html, html};
 
 use super::controls::{Entry, edit_on_choice, emit, field, icon_button, line};
 use super::editing::SharedForm;
 use super::rows::Rows;
-use crate::widgets::{Icon, Select};
+use crate::widgets::{Icon, Select, Switch};
 
 pub(super) fn fields(
     form: &SharedForm,
@@ -19,12 +20,14 @@ pub(super) fn fields(
 ) -> Html {
     let kept = form.kept_lines();
     let fault = field(form.fault(), language, |fault| self::fault(form, fault, onedit, language));
+    let costs = field(form.costs(), language, |costs| self::costs(costs, onedit, language));
     let vary = field(form.vary(), language, |vary| self::vary(form, vary, onedit, language));
     html! {
         <div class="deployment-fields">
             <Rows form={form.clone()} onedit={onedit.clone()} />
             { line(tr!(language, "Fault" as deployment), fault) }
             { line(tr!(language, "Requests" as deployment), requests(form, onedit, language)) }
+            { line(tr!(language, "Cost" as deployment), costs) }
             { line(tr!(language, "Vary" as deployment), vary) }
             if form.curve().is_varied() {
                 { line(tr!(language, "Plot" as deployment),
@@ -108,6 +111,36 @@ fn requests(form: &Form, onedit: &Callback<Edit>, language: Language) -> Html {
     html! { <>{ rate }{ reads }</> }
 }
 
+fn costs(costs: Option<Costs>, onedit: &Callback<Edit>, language: Language) -> Html {
+    html! {
+        <>
+            <Switch label={tr!(language, "CPU time and bandwidth")} on={costs.is_some()}
+                onchange={onedit.reform(Edit::CountCosts)} />
+            if let Some(costs) = costs {
+                for option in CostOption::ALL {
+                    { cost(option, costs, onedit, language) }
+                }
+            }
+        </>
+    }
+}
+
+fn cost(option: CostOption, costs: Costs, onedit: &Callback<Edit>, language: Language) -> Html {
+    let label = match option {
+        CostOption::Message => tr!(language, "CPU time per message"),
+        CostOption::Entry => tr!(language, "CPU time per entry"),
+        CostOption::Bandwidth => tr!(language, "Bytes/s per node"),
+        CostOption::Value => tr!(language, "Bytes per value"),
+    };
+    let placeholder = (option == CostOption::Bandwidth).then(|| tr!(language, "no limit"));
+    html! {
+        <div class="deployment-wide">
+            <Entry {label} unit={label} value={option.text(costs)} inputmode="text" {placeholder}
+                onchange={onedit.reform(move |text| Edit::Cost(option, text))} />
+        </div>
+    }
+}
+
 fn vary(form: &Form, vary: Vary, onedit: &Callback<Edit>, language: Language) -> Html {
     let id = |vary: Vary| format!("{vary:?}");
     let options =
@@ -134,42 +167,52 @@ fn vary(form: &Form, vary: Vary, onedit: &Callback<Edit>, language: Language) ->
     }
 }
 
-fn plot(curve: &Curve, onedit: &Callback<Edit>, language: Language) -> Html {
-    let plotted = &curve.plot[..];
+/// The figures that the curve could plot, and does not.
+fn unplotted(curve: &Curve) -> impl Iterator<Item = Figure> {
     let has_costs = curve.has_costs();
-    let offered =
-        move || Figure::ALL.into_iter().filter(move |figure| has_costs || !figure.needs_cost());
-    let chip = |(index, figure): (usize, &Figure)| {
-        let others = offered().filter(|other| other == figure || !plotted.contains(other));
-        let options =
-            others.map(|other| (other.id().into(), other.heading().as_str(language).into()));
-        let figures = plotted.to_vec();
-        let onchange = edit_on_choice(onedit, move |id| {
-            let mut figures = figures.clone();
-            figures[index] = offered().find(|figure| figure.id() == id)?;
-            Some(Edit::Plot(figures))
-        });
-        let mut rest = plotted.to_vec();
-        let name = rest.remove(index).heading().as_str(language);
-        html! {
-            <span class="deployment-chip" key={index}>
-                <Select label={tr!(language, "Plotted figure {number}", number = index + 1)}
-                    options={Vec::from_iter(options)} value={figure.id().to_owned()} {onchange} />
-                if !rest.is_empty() {
-                    { icon_button(Icon::Close, tr!(language, "Do not plot “{name}”"),
-                        emit(onedit, Edit::Plot(rest))) }
-                }
-            </span>
-        }
-    };
-    let next = offered().find(|figure| !plotted.contains(figure));
+    let possible = Figure::ALL.into_iter().filter(move |figure| has_costs || !figure.needs_cost());
+    possible.filter(|figure| !curve.plot.contains(figure))
+}
+
+fn plot(curve: &Curve, onedit: &Callback<Edit>, language: Language) -> Html {
+    let next = unplotted(curve).next().filter(|_| curve.plot.len() < PLOTS_MAX);
     html! {
         <>
-            <>{ for plotted.iter().enumerate().map(chip) }</>
-            if let Some(next) = next.filter(|_| plotted.len() < PLOTS_MAX) {
+            <>{ for (0..curve.plot.len()).map(|index| chip(curve, index, onedit, language)) }</>
+            if let Some(next) = next {
                 { icon_button(Icon::Plus, tr!(language, "Plot another figure").into(),
-                    emit(onedit, Edit::Plot([plotted, &[next]].concat()))) }
+                    emit(onedit, Edit::Plot([&curve.plot[..], &[next]].concat()))) }
             }
         </>
+    }
+}
+
+/// A plotted figure, which can be replaced or removed.
+fn chip(curve: &Curve, index: usize, onedit: &Callback<Edit>, language: Language) -> Html {
+    let figure = curve.plot[index];
+    let name = figure.heading().as_str(language);
+    let mut without_figure = curve.plot.clone();
+    without_figure.remove(index);
+
+    let mut choices = Vec::from_iter(unplotted(curve));
+    choices.insert(choices.partition_point(|other| *other < figure), figure);
+    let options = Vec::from_iter(
+        choices.iter().map(|choice| (choice.id().into(), choice.heading().as_str(language).into())),
+    );
+    let plotted = curve.plot.clone();
+    let onchange = edit_on_choice(onedit, move |id| {
+        let mut figures = plotted.clone();
+        figures[index] = *choices.iter().find(|choice| choice.id() == id)?;
+        Some(Edit::Plot(figures))
+    });
+    html! {
+        <span class="deployment-chip" key={index}>
+            <Select label={tr!(language, "Plotted figure {number}", number = index + 1)}
+                {options} value={figure.id().to_owned()} {onchange} />
+            if !without_figure.is_empty() {
+                { icon_button(Icon::Close, tr!(language, "Do not plot “{name}”"),
+                    emit(onedit, Edit::Plot(without_figure))) }
+            }
+        </span>
     }
 }

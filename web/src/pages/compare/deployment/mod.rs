@@ -107,30 +107,34 @@ fn Editor(EditorProps { script, width, onclose }: &EditorProps) -> Html {
     let language = use_app().language();
     let editing = use_editing(script, language);
     let wants_script = use_state_eq(|| has_draft(script));
-    // Once a broken script has been corrected, it stays in view.
-    let show_script = wants_script.setter();
-    use_effect_with(editing.form.is_none(), move |has_no_form| {
-        if *has_no_form {
-            show_script.set(true);
+    // A script that the form cannot read stays in view once it has been corrected.
+    use_effect_with(editing.form.is_none(), {
+        let wants_script = wants_script.setter();
+        move |has_no_form| {
+            if *has_no_form {
+                wants_script.set(true);
+            }
         }
     });
-    let form = editing.form.clone().filter(|_| !*wants_script);
+    let visible_form = editing.form.clone().filter(|_| !*wants_script);
     let heading = match &editing.form {
         Some(form) => Deployment::of(form.curve()).heading(language),
         None => tr!(language, "Script").to_owned(),
     };
 
-    let (toggle, open) = (wants_script.clone(), wants_script.setter());
-    let onscript = Callback::from(move |()| {
-        open.set(true);
+    let show_script = wants_script.setter().to_callback();
+    let shows_script = *wants_script;
+    let onscript = show_script.reform(|()| {
         focus(SCRIPT_BUTTON_ID);
+        true
     });
+    // Closing the sheet removes the button that has the focus.
     let ondone = onclose.reform(|_| focus_edit_button());
     html! {
         <div class="deployment-editor">
             <div class="deployment-bar">
                 <h3 id={HEADING_ID} tabindex="-1" aria-live="polite">{ heading }</h3>
-                if form.as_ref().is_some_and(|form| form.can_edit_regions()) {
+                if visible_form.as_ref().is_some_and(|form| form.can_edit_regions()) {
                     <button type="button" class="button is-small"
                         aria-label={tr!(language, "Add a region")}
                         onclick={editing.onedit.reform(|_| Edit::AddRegion)}>
@@ -139,8 +143,8 @@ fn Editor(EditorProps { script, width, onclose }: &EditorProps) -> Html {
                 }
                 if editing.form.is_some() {
                     <button type="button" class="button is-small" id={SCRIPT_BUTTON_ID}
-                        aria-pressed={wants_script.to_string()}
-                        onclick={move |_| toggle.set(!*toggle)}>
+                        aria-pressed={shows_script.to_string()}
+                        onclick={show_script.reform(move |_| !shows_script)}>
                         { icon(Icon::Terminal) }{ tr!(language, "Script") }
                     </button>
                 }
@@ -148,7 +152,7 @@ fn Editor(EditorProps { script, width, onclose }: &EditorProps) -> Html {
                     { tr!(language, "Done") }
                 </button>
             </div>
-            if let Some(form) = form {
+            if let Some(form) = visible_form {
                 <Board form={form.clone()} width={*width} onedit={editing.onedit.clone()} />
                 { fields::fields(&form, &editing.onedit, &onscript, language) }
                 { refusal(editing.refusal.as_ref(), &editing.onedit, language) }
