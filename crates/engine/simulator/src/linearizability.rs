@@ -89,6 +89,21 @@ impl World {
         self.checker.as_ref().is_some_and(|checker| checker.client_history.online.is_some())
     }
 
+    /// True if the history has outgrown the check during the run, so that only a search can tell
+    /// whether it keeps the promise.
+    pub fn needs_history_search(&self) -> bool {
+        self.checker.as_ref().is_some_and(|checker| {
+            let check = &checker.client_history;
+            check.promise != Linearizable::Nothing && check.online.is_none()
+        })
+    }
+
+    /// True if that search reaches its limit.
+    pub fn is_history_undecided(&self) -> bool {
+        self.needs_history_search()
+            && self.history_verdict().is_some_and(|verdict| verdict.is_linearizable.is_none())
+    }
+
     /// Weakens the promise, or exempts the history from all checks, if the action calls for it.
     pub(crate) fn update_history_promise(&mut self, action: &Action) {
         let protocol = self.setup().protocol;
@@ -152,11 +167,10 @@ impl World {
     /// Searches for a linearization if the history had too many concurrent operations to be checked
     /// during the run. Returns false if the search reached its limit.
     pub(crate) fn finish_history_check(&mut self) -> bool {
-        let Some(checker) = &self.checker else { return true };
-        let state = &checker.client_history;
-        if state.promise == Linearizable::Nothing || state.online.is_some() {
+        let Some(checker) = self.checker.as_ref().filter(|_| self.needs_history_search()) else {
             return true;
-        }
+        };
+        let state = &checker.client_history;
         let is_linearizable = if state.promise == Linearizable::All {
             // The reports of the run need the same search. An empty history keeps the promise.
             self.history_verdict().map_or(Some(true), |verdict| verdict.is_linearizable)

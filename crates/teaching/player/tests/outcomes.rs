@@ -367,6 +367,23 @@ fn a_ring_counts_each_request_once_and_calls_a_read_a_read() {
     }
 }
 
+/// With this many overlapping requests, the check during the run gives up.
+#[test]
+fn a_busy_run_is_green_only_once_a_search_has_found_a_linearization() {
+    quorate_catalog::install();
+    let open = |script: &str| Session::open(decode(script, &[]).expect(script).scenario);
+
+    let decided = open("raft c12 w10 ~ 3s end");
+    assert!(decided.world().needs_history_search());
+    assert_eq!(decided.properties_not_checked(false), 0);
+    assert_eq!(decided.properties_not_checked(true), 1, "playback defers the search");
+
+    let undecided = open("raft c16 w10 K1 ~ 3s end");
+    assert_eq!(undecided.properties_not_checked(false), 1);
+    let outcome = ClusterOutcome::new(undecided.world(), Language::English);
+    assert_eq!(outcome.kind, OutcomeKind::Caution, "{outcome:?}");
+}
+
 #[test]
 fn every_stale_read_and_lost_write_has_a_sentence_at_its_response() {
     quorate_catalog::install();

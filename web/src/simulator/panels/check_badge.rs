@@ -20,7 +20,8 @@ pub(crate) fn CheckBadge() -> Html {
     let violated = sum(&|session| {
         session.verdicts().iter().filter(|it| it.status == PropertyStatus::Violated).count()
     });
-    let (class, symbol, label) = match (violated, sum(&Session::properties_not_checked)) {
+    let not_checked = sum(&|session| session.properties_not_checked(is_playing));
+    let (class, symbol, label) = match (violated, not_checked) {
         (0, 0) => match sum(&|session| session.anomalies(is_playing).len()) {
             0 => {
                 let count = sum(&Session::properties_holding);

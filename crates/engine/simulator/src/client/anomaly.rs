@@ -115,10 +115,12 @@ impl ClientAnomaly {
             Self::LostWrite(lost) => lost.sentence(world, language),
             Self::Diverged(diverged) => diverged.sentence(language),
             Self::NotLinearizable(conflict) => {
-                explain_conflict(model(world.setup()), conflict, language)
-                    .into_iter()
-                    .reduce(|headline, reason| tr!(language, "{headline} {reason}"))
-                    .unwrap_or(tr!(language, "The client history is not linearizable.").to_owned())
+                let headline = tr!(language, "The client history is not linearizable.");
+                // The last sentence is the most specific, and an outcome has room for only one.
+                match explain_conflict(model(world.setup()), conflict, language).pop() {
+                    Some(reason) => tr!(language, "{headline} {reason}"),
+                    None => headline.to_owned(),
+                }
             }
         }
     }
@@ -274,9 +276,10 @@ impl World {
     pub fn all_anomalies(&self) -> Vec<ClientAnomaly> {
         let mut anomalies = self.evident_anomalies();
 
-        // A promise of linearizability is a property, so the run has already checked it.
+        // A promise of linearizability is a property, which the run may have checked already.
         let protocol = self.setup().protocol;
         let is_checked = self.passes()
+            && !self.needs_history_search()
             && self
                 .all_parameters()
                 .all(|it| protocol.consistency(it) == Some(Consistency::Linearizable));

@@ -505,6 +505,7 @@ impl Client {
         let operation_index = self.operations.len();
 
         let session = self.session(id);
+        // The sequence number counts the session's operations, including this one.
         session.operations.push(operation_index);
         let mut operation =
             queued.start(RequestId { client: id, sequence: session.sequence() }, kernel.now);
@@ -519,6 +520,7 @@ impl Client {
                 is_unicast: !matches!(queued.target, RequestTarget::Leader),
                 operation_index,
                 liveness_start: None,
+                // Sending the request starts its timeout.
                 deadline: (0, 0),
                 timeout_start: 0,
             });

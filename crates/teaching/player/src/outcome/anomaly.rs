@@ -1,6 +1,6 @@
 //! The outcome of a cluster whose clients have seen an anomaly.
 
-use quorate_core::{Language, Tick, tr};
+use quorate_core::{Language, Text, Tick, text, tr};
 use quorate_simulator::{ClientAnomaly, World};
 
 use super::{ClusterOutcome, NextAction, Observer, OutcomeKind};
@@ -36,18 +36,36 @@ impl ClusterOutcome {
     }
 }
 
+pub(crate) fn undecided_history() -> Text {
+    text!("Linearizability is unknown, because too many requests overlap.")
+}
+
 impl Observer<'_> {
     /// Puts the first anomaly before a settled outcome, which would otherwise look like a success.
     pub(super) fn with_anomaly(&self, settled: ClusterOutcome) -> ClusterOutcome {
         if settled.kind != OutcomeKind::Settled {
             return settled;
         }
-        let Some(anomaly) = self.world.anomalies().into_iter().next() else { return settled };
+        let Some(anomaly) = self.world.anomalies().into_iter().next() else {
+            return self.unless_undecided(settled);
+        };
         let mut outcome = ClusterOutcome::of_anomaly(&anomaly, self.world, self.language);
         let state = settled.sentence(self.language);
         outcome.reason =
             if outcome.reason.is_empty() { state } else { self.join(&outcome.reason, &state) };
         outcome.next = Evidence::of(&anomaly).map(NextAction::Show).or(settled.next);
         outcome
+    }
+
+    fn unless_undecided(&self, settled: ClusterOutcome) -> ClusterOutcome {
+        if !self.world.is_history_undecided() {
+            return settled;
+        }
+        ClusterOutcome {
+            kind: OutcomeKind::Caution,
+            headline: undecided_history().render(self.language),
+            reason: settled.sentence(self.language),
+            next: settled.next,
+        }
     }
 }

@@ -19,6 +19,7 @@ use quorate_core::{Language, NodeId, Status, Text, text, tr};
 use quorate_simulator::{Action, Caveat, DiskMode, Group, Promise, PropertyStatus, World};
 
 pub use anomaly::Evidence;
+pub(crate) use anomaly::undecided_history;
 pub(crate) use requests::{is_lost, is_open, lost_latest_write};
 
 /// The category of an outcome.
@@ -29,7 +30,8 @@ pub enum OutcomeKind {
     /// The running nodes have reached the protocol's goal, and no caveat voids what the sentence
     /// promises.
     Settled,
-    /// Like [`Self::Settled`], but the clients have seen an anomaly, such as a stale read.
+    /// Like [`Self::Settled`], but the clients have seen an anomaly, such as a stale read, or may
+    /// have.
     Caution,
     /// The goal is out of reach, and waiting cannot help.
     Stuck,

@@ -2,11 +2,12 @@
 
 use quorate_core::text::format_duration;
 use quorate_core::time::SECOND;
-use quorate_core::{Language, Tick, tr};
+use quorate_core::{Language, Text, Tick, text, tr};
 use quorate_simulator::{ClientAnomaly, Record, Timestamp};
 
 use super::{EVENTS_MAX, Session};
 use crate::ClusterOutcome;
+use crate::outcome::undecided_history;
 
 /// During playback, the search for a linearization of a longer history would drop frames.
 const LIVE_SEARCH_OPERATIONS_MAX: usize = 400;
@@ -24,13 +25,26 @@ impl Session {
     /// Every anomaly that the clients have seen so far.
     pub fn anomalies(&self, is_playing: bool) -> Vec<ClientAnomaly> {
         let world = self.world();
-        let operations: usize =
-            world.clients().iter().map(|client| client.operations().len()).sum();
-        if is_playing && operations > LIVE_SEARCH_OPERATIONS_MAX {
+        if self.defers_search(is_playing) {
             world.evident_anomalies()
         } else {
             world.all_anomalies()
         }
+    }
+
+    /// The reason why a promise of linearizability has no verdict here, if it has none.
+    pub fn unchecked_history(&self, is_playing: bool) -> Option<Text> {
+        let world = self.world();
+        if world.needs_history_search() && self.defers_search(is_playing) {
+            return Some(text!("Pause the run to check its linearizability."));
+        }
+        world.is_history_undecided().then(undecided_history)
+    }
+
+    fn defers_search(&self, is_playing: bool) -> bool {
+        let clients = self.world().clients().iter();
+        let operations: usize = clients.map(|client| client.operations().len()).sum();
+        is_playing && operations > LIVE_SEARCH_OPERATIONS_MAX
     }
 
     /// Describes the operation that has just returned, if it is a stale read or a write that the

@@ -44,9 +44,11 @@ impl Session {
         })
     }
 
-    /// The number of properties that were not checked.
-    pub fn properties_not_checked(&self) -> usize {
+    /// The number of properties that were not checked, including
+    /// [linearizability](Self::unchecked_history).
+    pub fn properties_not_checked(&self, is_playing: bool) -> usize {
         self.world().not_checked().count()
+            + usize::from(self.unchecked_history(is_playing).is_some())
     }
 
     /// The property that was violated first.

@@ -24,8 +24,9 @@ pub(crate) fn PropertiesPanel() -> Html {
     let sim = use_simulator();
     let verdicts = sim.session.read(Session::results);
     let holding_count = sim.session.read(Session::properties_holding);
-    let not_checked_count = sim.session.read(Session::properties_not_checked);
     let is_playing = sim.is_playing();
+    let not_checked_count = sim.session.read(|session| session.properties_not_checked(is_playing));
+    let unchecked_history = sim.session.read(|session| session.unchecked_history(is_playing));
     let anomalies = sim.session.read(|session| session.anomalies(is_playing));
     let (mut verdicts, other_verdicts): (Vec<_>, Vec<_>) =
         verdicts.into_iter().partition(|verdict| verdict.status == PropertyStatus::Violated);
@@ -69,6 +70,9 @@ pub(crate) fn PropertiesPanel() -> Html {
                 { jump_to_bugs(&sim) }
             </div>
             { verdict_warnings(&property_warnings(protocol, Host::Simulator), sim.language()) }
+            if let Some(reason) = unchecked_history {
+                <p class="note is-warning">{ reason.render(sim.language()) }</p>
+            }
             { anomaly_list(&sim, &anomalies) }
             if violated_count == 0 {
                 { find_bug_button(&sim) }
