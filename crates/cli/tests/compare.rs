@@ -2,7 +2,9 @@
 
 use serde_json::json;
 
-use crate::common::{array, assert_keys, parse_json_output, quorate, stderr, stdout, string};
+use crate::common::{
+    array, assert_keys, parse_json_output, quorate, run_with_stdin, stderr, stdout, string,
+};
 
 const CLIENT_KEYS: [&str; 6] =
     ["operations", "unknown", "longest_wait", "stale_reads", "write_latency", "read_latency"];
@@ -136,4 +138,28 @@ fn csv_and_markdown_print_only_their_tables() {
 fn list_shows_the_questions() {
     let list = stdout(&quorate(&["list", "questions"]));
     assert!(list.contains("leader-placement") && list.contains("Where should the leader be?"));
+}
+
+#[test]
+fn a_curve_with_costs_reports_its_work_and_its_knee() {
+    // A write costs the leader six messages, so it can serve 166 a second.
+    let script = "vary rate 50 400\nplot throughput\n\
+        raft nodes=3 clients=1 delay=200us batch=1 electionmin=1000 electionmax=2000\n\
+        0 cost message 1ms\n2s probe rate $rate reads 0% keys 9 timeout 9s\n4s probe off\n9s end";
+    let run = |format| run_with_stdin(&["compare", "-", "--seeds", "1", format], script);
+
+    let report = parse_json_output(&run("--json"), &["variable", "points", "knees"]);
+    let knee = &report["knees"][0];
+    assert_eq!((&knee["limit"], &knee["node"]), (&json!("cpu"), &json!("C")));
+    assert!((150..=166).contains(&knee["throughput"].as_u64().unwrap_or(0)), "{knee}");
+    let [idle, busy] = [0, 1].map(|point| &report["points"][point]["rows"][0]);
+    assert!(idle["figures"]["load"].as_u64() < Some(50), "{idle}");
+    assert_eq!(busy["figures"]["load"], 100);
+    assert_eq!(busy["bottleneck"]["node"], "C");
+
+    let csv = stdout(&run("--csv"));
+    for figure in ["throughput", "bytes_per_request", "load"] {
+        let line = format!("\n400,Raft,,{figure},{},", busy["figures"][figure]);
+        assert!(csv.contains(&line), "{line} in {csv}");
+    }
 }

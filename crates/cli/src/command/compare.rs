@@ -4,6 +4,7 @@
 mod json;
 mod text;
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use clap::Args;
@@ -113,7 +114,7 @@ impl Plan {
         let curve = Curve::new(source, &defaults, globals.language).map_err(CliError::new)?;
 
         interrupt::install_handler();
-        let results = Vec::from_iter(curve.rows().map(run_until_interrupted));
+        let results = self.first_results(&curve);
         let spreads = self.spreads(&curve, &results, globals);
 
         let language = globals.language;
@@ -126,6 +127,17 @@ impl Plan {
             Format::Markdown => out.text(&table.markdown(coverage)),
         }
         Ok(status(&spreads))
+    }
+
+    /// Runs each row with the first seed.
+    fn first_results(&self, curve: &Curve) -> Vec<RowResult> {
+        let rows = Vec::from_iter(curve.rows());
+        let mut results = BTreeMap::new();
+        let run = |index: u64| Some(run_until_interrupted(rows[index as usize]));
+        for_each_parallel(0..rows.len() as u64, self.jobs, run, |index, result| {
+            results.insert(index, result);
+        });
+        results.into_values().collect()
     }
 
     /// Runs each row with the other seeds. `results` are those of the first.

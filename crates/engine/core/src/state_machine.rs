@@ -62,13 +62,22 @@ impl Session {
 
     /// Caches a result. Returns the entry that it has replaced or evicted, if any.
     fn insert(&mut self, sequence: u32, result: OperationResult) -> Option<(u32, OperationResult)> {
+        let entry = (sequence, result);
+        let is_full = self.results.len() == CACHED_RESULTS_MAX;
         match self.find(sequence) {
-            Ok(index) => {
-                return Some(std::mem::replace(&mut self.results[index], (sequence, result)));
+            Ok(index) => Some(std::mem::replace(&mut self.results[index], entry)),
+            Err(0) if is_full => Some(entry),
+            // Evicting first keeps the queue from doubling its capacity.
+            Err(index) if is_full => {
+                let oldest = self.results.pop_front();
+                self.results.insert(index - 1, entry);
+                oldest
             }
-            Err(index) => self.results.insert(index, (sequence, result)),
+            Err(index) => {
+                self.results.insert(index, entry);
+                None
+            }
         }
-        if self.results.len() > CACHED_RESULTS_MAX { self.results.pop_front() } else { None }
     }
 }
 

@@ -18,6 +18,8 @@ use crate::{Bottleneck, Fault, Figure, Region, Row};
 
 /// The limit of one run, in units of [`World::work`].
 pub(crate) const WORK_MAX: u64 = 4_000_000;
+/// Simulating this many entries of a message takes about as long as an event does.
+const ENTRIES_PER_EVENT: u64 = 4;
 
 /// What the clients of one row experienced.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,7 +57,7 @@ pub struct RowResult {
     pub client_timeout: Tick,
     /// The time that the run reached.
     pub time: Tick,
-    /// Its cost, in units of [`World::work`].
+    /// Its cost, in units of [`World::work`], including that of large messages.
     pub(crate) work: u64,
     /// False if the run stopped at a limit, so that the figures are incomplete.
     pub is_finished: bool,
@@ -100,6 +102,10 @@ pub struct RowRun {
     leaders_at_start: usize,
     /// `None` if the run's faults make the status of the cluster unreliable.
     leaderless: Option<Periods>,
+    /// False once the protocol's status has shown that it needs neither a leader nor a ring.
+    needs_leader: bool,
+    /// The entries in all messages so far.
+    entries_sent: u64,
     /// The node to which each session last sent a request.
     servers: SortedMap<NodeId, NodeId>,
     has_timed_out_at_live_server: bool,
@@ -126,6 +132,8 @@ impl RowRun {
             leaders: SortedSet::new(),
             leaders_at_start: 0,
             leaderless: has_only_clean_faults(&row.scenario).then(Periods::default),
+            needs_leader: true,
+            entries_sent: 0,
             servers: SortedMap::new(),
             has_timed_out_at_live_server: false,
             window: Window::of_probe(&probe),
@@ -191,6 +199,7 @@ impl RowRun {
 
     fn observe_requests(&mut self, event: &Event) {
         for sent in &event.sent {
+            self.entries_sent += sent.packet.payload().entries;
             let Packet::Request(request) = &sent.packet else { continue };
             let previous = self.servers.insert(request.command.id.client, sent.message.to);
             if let (EventKind::ClientTimeout, Some(server)) = (&event.kind, previous) {
@@ -214,8 +223,11 @@ impl RowRun {
     fn observe_cluster(&mut self, event: &Event) {
         let world = self.run.world();
         self.disturbed.note(world.now(), self.has_changed_network || has_lasting_fault(world));
-        if let Some(leaderless) = &mut self.leaderless {
-            leaderless.note(world.now(), has_working_leader(world) == Some(false));
+        // The status of a store without a leader compares all its keys, which is slow.
+        if let Some(leaderless) = self.leaderless.as_mut().filter(|_| self.needs_leader) {
+            let has_leader = has_working_leader(world);
+            self.needs_leader = has_leader.is_some();
+            leaderless.note(world.now(), has_leader == Some(false));
         }
         if let Some(summary) = event.after.and_then(|after| after.summary)
             && summary.role.has_crown
@@ -277,7 +289,7 @@ impl RowRun {
                 && self.could_always_serve(reached.tick),
             client_timeout: world.client_timeout(),
             time: reached.tick,
-            work: world.work(),
+            work: world.work() + self.entries_sent / ENTRIES_PER_EVENT,
             is_finished,
             is_conclusive: is_finished
                 && is_history_known

@@ -1,9 +1,11 @@
 //! The answers to the built-in questions that vary something. Those without costs hold for
-//! 20 seeds. The others have thousands of requests for each seed, and run with few.
+//! 20 seeds. The others have thousands of requests for each seed, and run with 20 only in
+//! the full tier.
 
 use quorate_catalog::ClientScenario;
 use quorate_comparison::{Figure, Limit, Resource, Stall, Survival, Table, Value};
 use quorate_core::time::MILLISECOND;
+use quorate_test_tiers::by_tier;
 
 use crate::common::{Measured, measure};
 
@@ -89,7 +91,8 @@ fn a_short_timeout_deposes_leaders_and_a_long_one_prolongs_a_crash() {
 }
 
 /// A question with costs. Its rows may be overloaded, but must keep their leader and promises.
-fn answer_with_costs(id: &str, seeds: u64) -> Measured {
+fn answer_with_costs(id: &str, quick_seeds: u64) -> Measured {
+    let seeds = by_tier(quick_seeds, 20);
     let measured = measure(ClientScenario::find(id).expect(id).script, seeds);
     let table = measured.table();
     assert_eq!(table.warnings(), [""; 0]);

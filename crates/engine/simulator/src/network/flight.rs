@@ -93,7 +93,9 @@ impl Packet {
         }
     }
 
-    pub(crate) fn payload(&self) -> PayloadSize {
+    /// The entries and values that it carries.
+    #[must_use]
+    pub fn payload(&self) -> PayloadSize {
         match self {
             Self::Message(message) => message.payload(),
             Self::Request(request) => PayloadSize::of_operation(request.command.operation),
