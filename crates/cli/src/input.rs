@@ -376,13 +376,16 @@ pub(crate) fn suggest_example(name: &str, examples: &[String]) -> String {
         names = similar(id, &examples);
         names.retain(|name| protocol.is_none_or(|protocol| name.starts_with(protocol)));
     }
-    match names.as_slice() {
-        [] => tr!(
+    match (names.as_slice(), protocol) {
+        ([], Some(topic)) => {
+            tr!(language(), "run “quorate list {topic}” to see the built-in examples")
+        }
+        ([], None) => tr!(
             language(),
-            "run “quorate list {topic}” to see the built-in examples",
-            topic = protocol.unwrap_or("examples")
-        ),
-        names => did_you_mean(names, language()),
+            "run “quorate list examples” or “quorate list questions” to see the built-in names"
+        )
+        .to_owned(),
+        (names, _) => did_you_mean(names, language()),
     }
 }
 
