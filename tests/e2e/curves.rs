@@ -3,7 +3,7 @@
 use quorate_catalog::CLIENT_SCENARIOS;
 use serde_json::json;
 
-use crate::page::{Page, PageBuilder};
+use crate::page::{Key, Page, PageBuilder};
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 
 /// Short runs, because the page also repeats them with 19 more seeds.
@@ -11,8 +11,12 @@ const SIZES: &str = "title Sizes\nvary n 3 5\nplot write_stall\nraft nodes=$n cl
                      1s probe rate 40 reads 0%\n2s crash AB\n3s probe off\n4s end";
 
 fn fragment(page: &str) -> String {
+    fragment_of(page, SIZES)
+}
+
+fn fragment_of(page: &str, script: &str) -> String {
     quorate_catalog::install();
-    let curve = quorate_scenario::CurveScript::decode(SIZES, &[]).expect("the script is valid");
+    let curve = quorate_scenario::CurveScript::decode(script, &[]).expect("the script is valid");
     format!("#/{page}?s={}", curve.link().expect("the script is short"))
 }
 
@@ -87,6 +91,28 @@ fn a_slide_hides_the_answer_until_the_prediction() {
     assert_eq!(page.evaluate(IS_HIDDEN), json!(false));
 }
 
+#[test]
+fn a_curve_with_costs_describes_the_selected_point() {
+    const RATES: &str = "vary rate 50 100 400\nplot write_p50 load\n\
+        raft nodes=3 clients=1 delay=200us batch=1 electionmin=1000 electionmax=2000\n\
+        0 cost message 1ms\n2s probe rate $rate reads 0% keys 9 timeout 9s\n3s probe off\n6s end";
+    let page = PageBuilder::new(&fragment_of("compare", RATES)).open();
+    let selection = || page.select(".compare-selection").text();
+    page.wait_for_text("limited by C's CPU");
+    let rate = page.find("combobox", "Requests per second");
+    assert_eq!(rate.property("value").as_deref(), Some("2"));
+    assert!(selection().contains("100%"), "{}", selection());
+    page.assert_accessible();
+
+    page.select("[data-point='0']").click();
+    assert!(page.wait(|| (!selection().contains("100%")).then_some(())).is_some());
+    rate.press(&char::from(Key::Down).to_string());
+    page.select(".compare-selection a[href$='point=2']").click();
+    page.select(".compare-picture .client-play");
+    page.find("link", "All values").click();
+    page.wait_until("the focus", "return document.activeElement.matches('.compare-selection a')");
+}
+
 /// Times from a change in the form until the first seed of every point is drawn. The second change
 /// comes while the other seeds of the first are still running.
 #[test]
@@ -96,7 +122,8 @@ fn benchmark_time_until_a_change_in_the_form_is_drawn() {
         const picture = document.querySelector('.compare-picture');
         const start = performance.now();
         let frame = start, longestFrame = 0, hasFaded = false;
-        const field = document.querySelector('[aria-label=\"Percentage of reads\"]');
+        const field = document.querySelector('[aria-label=\"Bytes per value\"]')
+            ?? document.querySelector('[aria-label=\"Percentage of reads\"]');
         field.value = field.value == '40' ? '60' : '40';
         field.dispatchEvent(new Event('change', { bubbles: true }));
         const watch = () => {
@@ -107,8 +134,7 @@ fn benchmark_time_until_a_change_in_the_form_is_drawn() {
             timing = { ms: Math.round(frame - start), longestFrame: Math.round(longestFrame) };
         };
         requestAnimationFrame(watch);";
-    // The form cannot change the requests of every question with costs.
-    for question in CLIENT_SCENARIOS.iter().filter(|question| !question.script.contains(" cost ")) {
+    for question in CLIENT_SCENARIOS {
         let page = PageBuilder::new(&format!("#/compare/{}", question.id)).isolated().open();
         page.select(".compare-picture:not([data-pending]) svg");
         page.find("button", "Edit").click();

@@ -155,7 +155,7 @@ fn an_unapplied_script_survives_a_mark_and_stays_with_its_scenario() {
     let draft = script(&page).replace("pause B", "pause A");
     page.find("textbox", "Script").overwrite(&draft, Key::Tab);
     page.select(SETTLED);
-    page.select(".client-play").click();
+    page.select(".compare-picture [data-time] > .client-answered").click();
     page.wait_for("the run", |state| state["protocol"] == "raft");
     page.evaluate("history.back()");
     assert_eq!(script(&page), draft);

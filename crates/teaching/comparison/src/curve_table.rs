@@ -91,6 +91,41 @@ impl<'a> CurveTable<'a> {
         shared.join(" · ")
     }
 
+    /// The point to select at first: the lowest rate beyond a knee, or else the last point. Returns
+    /// `None` if the picture should list every point instead. It should without charts, without
+    /// costs, and if any point has a fault's verdict or a check that did not pass.
+    #[must_use]
+    pub fn first_selection(&self) -> Option<usize> {
+        let positions = self.curve.positions()?;
+        let is_plain = |spread: &Spread| {
+            spread.survivals.is_empty() && spread.violation.is_none() && !spread.is_inconclusive
+        };
+        if !self.curve.has_costs() || !self.spreads.iter().all(is_plain) {
+            return None;
+        }
+        let last = positions.len() - 1;
+        let knees = (0..self.curve.width()).filter_map(|row| self.knee(row));
+        let Some(knee) = knees.map(|knee| knee.throughput).min() else { return Some(last) };
+        let beyond = (0..=last).filter(|point| positions[*point] > knee as f64);
+        beyond.min_by(|one, other| positions[*one].total_cmp(&positions[*other])).or(Some(last))
+    }
+
+    /// A sentence about the last of the points at which a row has the most kinds of anomalies.
+    pub(crate) fn worst_anomalies(&self, row: usize) -> Option<String> {
+        let of_points = self.points().map(|point| point.anomalies(row)).enumerate();
+        let (point, anomalies) = of_points.max_by_key(|(_, anomalies)| anomalies.len())?;
+        if anomalies.is_empty() {
+            return None;
+        }
+        Some(tr!(
+            self.language,
+            "{name} at {value}: {anomalies}",
+            name = self.curve.row_name(row, self.language),
+            value = self.curve.value_label(point),
+            anomalies = anomalies.join(" · ")
+        ))
+    }
+
     /// What makes the points unequal, apart from the variable.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
@@ -135,6 +170,11 @@ impl Table<'_> {
     #[must_use]
     pub fn survival(&self, row: usize) -> Option<SurvivalVerdict> {
         SurvivalVerdict::new(&self.spreads.get(row)?.survivals)
+    }
+
+    /// True if the row has an anomaly or a warning.
+    pub(crate) fn has_findings(&self, row: usize) -> bool {
+        !self.anomalies(row).is_empty() || !self.warnings(row).is_empty()
     }
 
     /// Each way in which the row failed or misled its clients with any seed.

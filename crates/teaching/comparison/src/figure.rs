@@ -178,6 +178,20 @@ impl Figure {
         matches!(self, Self::Throughput | Self::BytesPerRequest | Self::Load)
     }
 
+    /// True for a figure of something that may not have happened at all.
+    pub(crate) const fn shows_zero_as_none(self) -> bool {
+        matches!(
+            self,
+            Self::Unanswered
+                | Self::Refused
+                | Self::StaleReads
+                | Self::LostWrites
+                | Self::DivergedKeys
+                | Self::LeaderChanges
+                | Self::Leaderless
+        )
+    }
+
     pub(crate) fn is_time(self) -> bool {
         self == Self::LongestWait
             || Self::BY_REGION.contains(&self)

@@ -33,6 +33,8 @@ pub struct Cell {
 
 /// The parameters that set how much a protocol sends at once, unless they are durations.
 const BATCHING: [&str; 4] = ["batch", "pipeline", "window", "visit"];
+/// More diverged keys are only counted.
+const LISTED_KEYS_MAX: u64 = 3;
 
 impl Table<'_> {
     /// The figures that these runs can have.
@@ -102,15 +104,7 @@ impl Table<'_> {
             (Figure::Load, Some(value)) if let Some(bottleneck) = result.bottleneck() => {
                 format!("{} ({})", figure.format(value, language), bottleneck.describe(language))
             }
-            (
-                Figure::Linearizable
-                | Figure::MessagesPerRequest
-                | Figure::Throughput
-                | Figure::BytesPerRequest
-                | Figure::Load,
-                Some(value),
-            ) => figure.format(value, language),
-            (_, Some(Value::Number(0))) if !figure.is_time() || figure == Figure::Leaderless => {
+            (_, Some(Value::Number(0))) if figure.shows_zero_as_none() => {
                 tr!(language, "none" as figure).to_owned()
             }
             (Figure::StaleReads, Some(Value::Number(count))) => {
@@ -120,7 +114,7 @@ impl Table<'_> {
                     total = result.report.total.successful_reads
                 )
             }
-            (Figure::DivergedKeys, Some(Value::Number(1..=3))) => {
+            (Figure::DivergedKeys, Some(Value::Number(1..=LISTED_KEYS_MAX))) => {
                 let keys = result.report.diverged_keys.iter().flatten();
                 Vec::from_iter(keys.map(|diverged| diverged.key.to_string())).join(" ")
             }

@@ -59,7 +59,9 @@ impl Resource {
 }
 
 impl Bottleneck {
-    pub(crate) fn describe(self, language: Language) -> String {
+    /// Names the node and its resource.
+    #[must_use]
+    pub fn describe(self, language: Language) -> String {
         match self.resource {
             Resource::Cpu => tr!(language, "{node}'s CPU", node = self.node),
             Resource::Bandwidth => tr!(language, "{node}'s bandwidth", node = self.node),

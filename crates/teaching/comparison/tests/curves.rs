@@ -199,7 +199,7 @@ fn csv_has_a_line_for_every_figure_and_leaves_unknown_values_empty() {
 fn only_quantities_get_a_chart_and_never_leaves_a_gap() {
     let picture = |script: &str| {
         let measured = measure(script, 2);
-        CurvePicture { table: measured.table(), width: 800.0, url: None }.shape()
+        CurvePicture { table: measured.table(), width: 800.0, url: None, selected: None }.shape()
     };
     let with_class = |shape: &Shape, class: &str| count(shape, &|part| part.class() == class);
     assert_eq!(with_class(&picture(PLACED), "curve-line"), 0);

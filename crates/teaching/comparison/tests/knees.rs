@@ -10,7 +10,7 @@ fn knee(cluster: &str, actions: &str, rates: &str) -> Option<Knee> {
     );
     let measured = measure(&script, 1);
     let table = measured.table();
-    let picture = CurvePicture { table, width: 800.0, url: None }.shape();
+    let picture = CurvePicture { table, width: 800.0, url: None, selected: None }.shape();
     let lines = count(&picture, &|shape| shape.class() == "curve-knee");
     assert_eq!(lines > 0, table.knee(0).is_some());
     table.knee(0)
@@ -54,4 +54,17 @@ fn there_is_no_knee_below_saturation_for_a_fault_or_for_a_lack_of_sessions() {
         ),
         None
     );
+}
+
+#[test]
+fn the_lowest_rate_beyond_the_knee_is_selected_unless_a_fault_has_a_verdict() {
+    let first_selection = |fault: &str| {
+        let script = format!(
+            "vary rate 400 50 200\n{RAFT}\n0 cost message 1ms\n\
+             2s probe rate $rate reads 0% keys 9 timeout 9s\n{fault}4s probe off\n9s end"
+        );
+        measure(&script, 1).table().first_selection()
+    };
+    assert_eq!(first_selection(""), Some(2));
+    assert_eq!(first_selection("3s crash A\n"), None);
 }

@@ -146,7 +146,8 @@ fn each_stale_read_is_a_mark_that_opens_its_run() {
         let shape =
             Timelines { table: compared.table(), width, url: Some(&url), target: "_self" }.shape();
         let is_stale = |shape: &Shape| shape.class() == "client-stale-read";
-        let marks = count(&shape, &|it| it.tag() == "a" && count(it, &is_stale) == 1);
+        let is_mark = |link: &Shape| link.attribute(Timelines::MARK_TIME).is_some();
+        let marks = count(&shape, &|link| is_mark(link) && count(link, &is_stale) == 1);
         // Marks in the same place are drawn once.
         assert!((stale / 2..=stale).contains(&marks), "{marks} marks for {stale} stale reads");
         let stops = count(&shape, &|it| it.tag() == "a" && it.attribute("tabindex").is_none());

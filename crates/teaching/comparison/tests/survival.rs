@@ -86,6 +86,6 @@ fn a_check_mark_needs_a_row_without_anomalies() {
         Some(Survival::KeepsWriting)
     );
     assert!(table.point(1).anomalies(1)[0].contains("stale read"));
-    let shape = CurvePicture { table, width: 800.0, url: None }.shape();
+    let shape = CurvePicture { table, width: 800.0, url: None, selected: None }.shape();
     assert_eq!(count(&shape, &|part| part.class() == "curve-icon is-good"), 2);
 }

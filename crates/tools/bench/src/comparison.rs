@@ -1,7 +1,9 @@
 //! Benchmarks the built-in questions, and how the cost of a comparison grows with its size.
 
 use quorate_catalog::{CLIENT_SCENARIOS, COMPARED_PROTOCOLS, PROTOCOLS, find};
-use quorate_comparison::{Coverage, Curve, CurvePicture, CurveTable, RowRun, Sample};
+use quorate_comparison::{
+    Coverage, Curve, CurvePicture, CurveTable, RowRun, Sample, default_seeds,
+};
 use quorate_core::Language;
 use quorate_scenario::CurveScript;
 
@@ -40,7 +42,7 @@ fn curve_time(script: &str, seeds: u64) -> f64 {
         }
         let language = Language::English;
         let table = CurveTable { curve: &curve, results: &results, spreads: &spreads, language };
-        let picture = CurvePicture { table, width: 860.0, url: None }.shape();
+        let picture = CurvePicture { table, width: 860.0, url: None, selected: None }.shape();
         std::hint::black_box((picture, table.markdown(Coverage::Main)));
     })
 }
@@ -56,10 +58,11 @@ fn sized_curve(points: u64, seconds: u64) -> String {
 }
 
 pub(crate) fn bench_comparison() {
-    println!("Comparisons, all rows and points with one seed");
+    println!("Comparisons, all rows and points: one seed, and the default number of seeds");
     for builtin in CLIENT_SCENARIOS {
         let total: f64 = row_times(builtin.script).iter().map(|(_, time)| time).sum();
-        println!("  {:<20} {total:>7.1} ms", builtin.id);
+        let results = Vec::from_iter(curve(builtin.script).rows().map(RowRun::complete));
+        println!("  {:<20} {total:>7.1} ms × {}", builtin.id, default_seeds(&results));
     }
     println!("The leader is isolated for the middle third of a probe: 12 s and 120 s");
     let [short, long] = [1, 10].map(|scale| {

@@ -1,6 +1,6 @@
 //! The footnote of a result, and the tables of all figures below it.
 
-use quorate_comparison::{Cell, Coverage, Figure, Table, TextTable};
+use quorate_comparison::{Cell, Coverage, Figure, Site, Table, TextTable};
 use quorate_core::{Language, tr};
 use yew::{Html, classes, html};
 
@@ -92,29 +92,64 @@ fn figure_cell(cell: Cell) -> Html {
     }
 }
 
-/// The table of every figure of a comparison, which is also its picture's text alternative.
-fn all_figures(table: &Table<'_>) -> Html {
-    let (language, rows) = (table.language, &table.comparison.rows);
-    let texts = |heading: &str, text: &dyn Fn(usize) -> String| {
-        let texts = Vec::from_iter((0..rows.len()).map(text));
-        html! {
-            if texts.iter().any(|text| !text.is_empty()) {
-                <tr>
-                    <th scope="row">{ heading }</th>
-                    for text in texts {
-                        <td class="is-text">{ text }</td>
-                    }
-                </tr>
-            }
+/// The clients of a site, or all clients.
+struct Scope(Option<Site>);
+
+impl Scope {
+    fn region(&self) -> Option<usize> {
+        self.0.as_ref().map(|site| site.index)
+    }
+
+    fn heading(&self, figure: &str) -> String {
+        match &self.0 {
+            Some(site) => format!("{figure} · {}", site.name),
+            None => figure.to_owned(),
         }
-    };
-    // Rows share their sites, and only a site's figures are listed.
-    let sites = rows[0].sites_with_clients().into_iter().map(|site| (Some(site.index), site.name));
-    let scopes = Vec::from_iter([(None, String::new())].into_iter().chain(sites));
-    let heading = |heading: &str, site: &str| {
-        if site.is_empty() { heading.to_owned() } else { format!("{heading} · {site}") }
-    };
+    }
+}
+
+/// A line with a cell for each row of the comparison.
+fn line(table: &Table<'_>, heading: &str, cell: &dyn Fn(usize) -> Html) -> Html {
+    html! {
+        <tr><th scope="row">{ heading }</th>{ for (0..table.results.len()).map(cell) }</tr>
+    }
+}
+
+/// A line of prose, unless it is empty for every row.
+fn text_line(table: &Table<'_>, heading: &str, text: &dyn Fn(usize) -> String) -> Html {
+    let texts = Vec::from_iter((0..table.results.len()).map(text));
+    if texts.iter().all(String::is_empty) {
+        return Html::default();
+    }
+    line(table, heading, &|row| html! { <td class="is-text">{ &texts[row] }</td> })
+}
+
+/// The table of every figure of a comparison, which is also its picture's text alternative. Each
+/// row of the comparison is a column here.
+fn all_figures(table: &Table<'_>) -> Html {
+    let language = table.language;
+    let rows = &table.comparison.rows;
+    // Rows share their sites.
+    let mut scopes = vec![Scope(None)];
+    scopes.extend(rows[0].sites_with_clients().into_iter().map(|site| Scope(Some(site))));
+
+    let mut lines = Vec::new();
+    for scope in &scopes {
+        let counts = |row| html! { <td>{ table.request_counts(row, scope.region()) }</td> };
+        lines.push(line(table, &scope.heading(tr!(language, "Writes / reads")), &counts));
+    }
+    for figure in table.all_figures() {
+        let scopes = if Figure::BY_REGION.contains(&figure) { &scopes } else { &scopes[..1] };
+        for scope in scopes {
+            let cell = |row| figure_cell(table.cell(row, scope.region(), figure));
+            lines.push(line(table, &scope.heading(figure.heading().as_str(language)), &cell));
+        }
+    }
     let warnings = |row| table.warnings(row).join(tr!(language, "; "));
+    lines.push(text_line(table, tr!(language, "Settings"), &|row| table.details(row)));
+    lines.push(text_line(table, tr!(language, "Faults"), &|row| table.faults(row)));
+    lines.push(text_line(table, tr!(language, "Warnings"), &warnings));
+
     let content = html! {
         <>
             <thead>
@@ -125,33 +160,7 @@ fn all_figures(table: &Table<'_>) -> Html {
                     }
                 </tr>
             </thead>
-            <tbody>
-                for (region, site) in &scopes {
-                    <tr>
-                        <th scope="row">{ heading(tr!(language, "Writes / reads"), site) }</th>
-                        for row in 0..rows.len() {
-                            <td>{ table.request_counts(row, *region) }</td>
-                        }
-                    </tr>
-                }
-                for figure in table.all_figures() {
-                    for (region, site) in &scopes {
-                        if region.is_none() || Figure::BY_REGION.contains(&figure) {
-                            <tr>
-                                <th scope="row">
-                                    { heading(figure.heading().as_str(language), site) }
-                                </th>
-                                { for (0..rows.len()).map(|row| {
-                                    figure_cell(table.cell(row, *region, figure))
-                                }) }
-                            </tr>
-                        }
-                    }
-                }
-                { texts(tr!(language, "Settings"), &|row| table.details(row)) }
-                { texts(tr!(language, "Faults"), &|row| table.faults(row)) }
-                { texts(tr!(language, "Warnings"), &warnings) }
-            </tbody>
+            <tbody>{ for lines }</tbody>
         </>
     };
     frame(tr!(language, "All figures"), content)

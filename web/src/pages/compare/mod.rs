@@ -7,13 +7,14 @@ mod figures;
 mod measure;
 mod questions;
 mod results;
+mod selection;
 mod share;
 mod shown;
 mod source;
 
 use quorate_catalog::ClientScenario;
 use quorate_core::{Language, tr};
-use yew::{Callback, Html, classes, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, classes, component, hook, html, use_effect_with, use_state_eq};
 
 use crate::state::{DisplayMode, Route, use_app};
 use crate::widgets::{Icon, SectionTabs, icon, loading_text};
@@ -44,19 +45,8 @@ pub(crate) fn ComparePage() -> Html {
     let parts =
         Parts { shown: &shown, builtin: source.builtin(), route: &app.route, mode, language };
 
-    // Until the user decides, the editor opens only for a link that needs a correction.
-    let editing_choice = use_state_eq(|| None);
-    let needs_correction = shown.error().is_some() && source != Source::Unknown;
-    let is_editing = mode == DisplayMode::Full && editing_choice.unwrap_or(needs_correction);
-    let set_editing = Callback::from(move |is_editing| editing_choice.set(Some(is_editing)));
-    // An unapplied script comes back with its scenario, even from a run that a mark opened.
-    let reopen = set_editing.clone();
-    let script = shown.opened.as_ref().map(|opened| opened.script.clone());
-    use_effect_with(script, move |script| {
-        if script.as_deref().is_some_and(editor::has_draft) {
-            reopen.emit(true);
-        }
-    });
+    let (is_open, set_editing) = use_editor(&shown, &source);
+    let is_editing = is_open && mode == DisplayMode::Full;
     let is_sharing = use_state_eq(|| false);
     let set_sharing = is_sharing.setter().to_callback();
 
@@ -89,6 +79,26 @@ pub(crate) fn ComparePage() -> Html {
     }
 }
 
+/// Returns whether the editor is open, and a callback that opens or closes it.
+#[hook]
+fn use_editor(shown: &Shown, source: &Source) -> (bool, Callback<bool>) {
+    let choice = use_state_eq(|| None);
+    let set_open = choice.setter().to_callback().reform(Some);
+
+    // The user may have left an unapplied draft of this script, for example to look at a run.
+    let reopen = set_open.clone();
+    let script = shown.opened.as_ref().map(|opened| opened.script.clone());
+    use_effect_with(script, move |script| {
+        if script.as_deref().is_some_and(editor::has_draft) {
+            reopen.emit(true);
+        }
+    });
+
+    // Until the user decides, it is open only for a broken script. An unknown ID has no script.
+    let needs_correction = shown.error().is_some() && *source != Source::Unknown;
+    (choice.unwrap_or(needs_correction), set_open)
+}
+
 impl Parts<'_> {
     fn title(&self) -> String {
         let title = match self.builtin {
@@ -115,14 +125,19 @@ impl Parts<'_> {
         }
     }
 
-    /// The sentence below the title.
+    /// The sentence below the title. Outdated results keep theirs until new ones replace them.
+    fn sentence(&self) -> Option<String> {
+        match (self.shown.current_view(), self.builtin) {
+            // A lesson needs no results.
+            (None, Some(builtin)) => Some(builtin.lesson.as_str(self.language).to_owned()),
+            _ => self.shown.view.as_ref().map(|latest| self.answer(latest)),
+        }
+    }
+
+    /// The sentence, which a slide hides until the audience has made a prediction.
     fn lead(&self) -> Html {
         let Self { shown, builtin, language, .. } = *self;
-        let sentence = match (shown.current_view(), builtin) {
-            // A lesson needs no results.
-            (None, Some(builtin)) => Some(builtin.lesson.as_str(language).to_owned()),
-            _ => shown.view.as_ref().map(|view| self.answer(view)),
-        };
+        let sentence = self.sentence();
         let is_one_point = shown.opened_point().is_some();
         if let Some(builtin) = builtin.filter(|_| self.mode == DisplayMode::Slide && !is_one_point)
         {

@@ -1,13 +1,20 @@
 //! Shows the picture of a comparison or a curve.
 
+use std::str::FromStr;
+
 use quorate_comparison::{CurvePicture, Row, Timelines};
 use quorate_core::{Language, Tick};
 use quorate_diagram::Shape;
 use quorate_scenario::address_of_link;
-use yew::{AttrValue, Html, Properties, classes, component, html, use_memo, use_node_ref};
+use web_sys::Element;
+use yew::{
+    AttrValue, Event, Html, MouseEvent, PointerEvent, Properties, TargetCast, classes, component,
+    html, use_memo, use_node_ref, use_state_eq,
+};
 
 use super::deployment::DeploymentPane;
 use super::measure::{Measured, use_measured};
+use super::selection::selected_point;
 use super::source::Source;
 use crate::platform::browser::{self, use_element_size};
 use crate::platform::needs::use_needs;
@@ -53,36 +60,73 @@ impl View {
         }
     }
 
-    pub(super) fn shape(&self, width: f64, links: &Links, language: Language) -> Shape {
+    /// The point to describe beside the charts, if they have no table. `choice` is the user's.
+    pub(super) fn selection(&self, choice: Option<usize>) -> Option<usize> {
+        if self.point.is_some() {
+            return None;
+        }
+        let first = self.measured.table(Language::English).first_selection()?;
+        Some(choice.filter(|point| *point < self.measured.curve.points.len()).unwrap_or(first))
+    }
+
+    pub(super) fn shape(
+        &self,
+        width: f64,
+        selected: Option<usize>,
+        links: &Links,
+        language: Language,
+    ) -> Shape {
         let table = self.measured.table(language);
-        let (base, target, options, point_urls) = match links {
-            Links::InPlace { point_urls } => (String::new(), "_self", String::new(), point_urls),
-            Links::Embedded { point_urls } => (
-                browser::absolute_url(""),
-                "_blank",
-                format!("&lang={}", language.tag()),
-                point_urls,
-            ),
-            Links::None => (String::new(), "", String::new(), &Vec::new()),
-        };
         let has_links = *links != Links::None;
-        let run_url = |row: &Row, time: Tick| {
-            let address =
-                address_of_link(&base, &row.link(Some(time))?, row.scenario.title.as_deref());
-            Some(address + options.as_str())
+        let Some(point) = self.point else {
+            let point_url = |point| links.point_url(point).unwrap_or_default();
+            let url = if has_links { Some(&point_url as _) } else { None };
+            return CurvePicture { table, width, url, selected }.shape();
         };
-        let point_url = |point: usize| point_urls.get(point).cloned().unwrap_or_default();
-        match self.point {
-            Some(point) => {
-                let url = if has_links { Some(&run_url as _) } else { None };
-                Timelines { table: table.point(point), width, url, target }.shape()
+        let run_url = |row: &Row, time| links.run_url(row, time, language);
+        let url = if has_links { Some(&run_url as _) } else { None };
+        let target = if matches!(links, Links::Embedded { .. }) { "_blank" } else { "_self" };
+        Timelines { table: table.point(point), width, url, target }.shape()
+    }
+
+    /// Gives the mark under the pointer its URL, before the browser follows or copies it.
+    fn complete_mark(&self, event: &Event, links: &Links, language: Language) -> Option<()> {
+        let (mark, time) = number_at(event, Timelines::MARK_TIME)?;
+        let (_, row) = number_at::<usize>(event, Timelines::MARK_ROW)?;
+        let row = self.measured.curve.points[self.point?].rows.get(row)?;
+        mark.set_attribute("href", &links.run_url(row, time, language)?).ok()
+    }
+}
+
+impl Links {
+    fn point_url(&self, point: usize) -> Option<String> {
+        match self {
+            Self::InPlace { point_urls } | Self::Embedded { point_urls } => {
+                point_urls.get(point).cloned()
             }
-            None => {
-                let url = if has_links { Some(&point_url as _) } else { None };
-                CurvePicture { table, width, url }.shape()
-            }
+            Self::None => None,
         }
     }
+
+    fn run_url(&self, row: &Row, time: Tick, language: Language) -> Option<String> {
+        let link = row.link(Some(time))?;
+        let title = row.scenario.title.as_deref();
+        match self {
+            Self::InPlace { .. } => Some(address_of_link("", &link, title)),
+            Self::Embedded { .. } => {
+                let address = address_of_link(&browser::absolute_url(""), &link, title);
+                Some(format!("{address}&lang={}", language.tag()))
+            }
+            Self::None => None,
+        }
+    }
+}
+
+/// The innermost element around an event's target that has an attribute, and that number.
+fn number_at<T: FromStr>(event: &Event, attribute: &str) -> Option<(Element, T)> {
+    let element = event.target_dyn_into::<Element>()?.closest(&format!("[{attribute}]")).ok()??;
+    let number = element.get_attribute(attribute)?.parse().ok()?;
+    Some((element, number))
 }
 
 #[derive(Properties, PartialEq)]
@@ -100,24 +144,45 @@ pub(super) fn ResultPicture(ResultProps { view, is_outdated, links }: &ResultPro
     let language = use_app().language();
     let host = use_node_ref();
     let width = use_element_size(&host).map(|(width, _)| width);
-    let inputs = (view.clone(), width, links.clone(), language);
-    let shape = use_memo(inputs, |(view, width, links, language)| {
-        Some(view.as_ref()?.shape(f64::from((*width)?), links, *language))
+    let choice = use_state_eq(|| None);
+    let selected = view.as_ref().and_then(|view| view.selection(*choice));
+    let onselect = choice.setter().to_callback().reform(Some);
+    let inputs = (view.clone(), width, selected, links.clone(), language);
+    let shape = use_memo(inputs, |(view, width, selected, links, language)| {
+        Some(view.as_ref()?.shape(f64::from((*width)?), *selected, links, *language))
     });
     let pending = match view {
         Some(view) if !is_outdated && view.measured.is_complete => None,
         Some(_) if !is_outdated => Some("ranges"),
         _ => Some("runs"),
     };
+    let onclick = onselect.filter_reform(|event: MouseEvent| {
+        number_at(&event, CurvePicture::POINT).map(|(_, point)| point)
+    });
+    let onpointerdown = {
+        let (view, links) = (view.clone(), links.clone());
+        move |event: PointerEvent| {
+            view.as_ref().and_then(|view| view.complete_mark(&event, &links, language));
+        }
+    };
+    let outdated = is_outdated.then_some("is-outdated");
     html! {
-        <div class={classes!("compare-picture", is_outdated.then_some("is-outdated"))} ref={host}
-            data-pending={pending} inert={*is_outdated}>
-            if let Some(shape) = (*shape).clone() {
-                <Picture {shape} />
-            } else {
-                { loading_text(language) }
+        <>
+            <div class={classes!("compare-picture", outdated)} ref={host} data-pending={pending}
+                inert={*is_outdated} onclick={move |event| _ = onclick.emit(event)} {onpointerdown}>
+                if let Some(shape) = (*shape).clone() {
+                    <Picture {shape} />
+                } else {
+                    { loading_text(language) }
+                }
+            </div>
+            if let Some((view, point)) = view.as_ref().zip(selected) {
+                <div class={classes!("compare-selection", outdated)} inert={*is_outdated}>
+                    { selected_point(&view.measured.table(language), point, links.point_url(point),
+                        &onselect) }
+                </div>
             }
-        </div>
+        </>
     }
 }
 

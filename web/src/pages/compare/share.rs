@@ -8,6 +8,7 @@ use quorate_diagram::svg::{self, DocumentOptions};
 use yew::{Callback, Html, Properties, component, html, use_state};
 
 use super::results::{Links, View};
+use super::selection;
 use super::source::{POINT, query_with};
 use crate::platform::browser::{self, save_file};
 use crate::simulator::sharing::{embed_code, export_png, export_style};
@@ -31,11 +32,15 @@ pub(super) struct ShareProps {
 /// The height at which an embed needs no scrolling. There, the deployment is above the results.
 fn embed_height(view: &View, language: Language) -> u32 {
     let deployment = Deployment::of(&view.measured.curve).strip(EMBED_WIDTH, language).height;
-    let results = match view.shape(EMBED_WIDTH, &Links::None, language).attribute("height") {
-        Some(AttributeValue::Tenths(tenths)) => f64::from(*tenths) / 10.0,
-        _ => 0.0,
-    };
-    (EMBED_TEXT_HEIGHT + deployment + results) as u32
+    let table = view.measured.table(language);
+    let selected = view.selection(None);
+    let cards = selected.map_or(0.0, |_| selection::height_in_embed(&table));
+    let results =
+        match view.shape(EMBED_WIDTH, selected, &Links::None, language).attribute("height") {
+            Some(AttributeValue::Tenths(tenths)) => f64::from(*tenths) / 10.0,
+            _ => 0.0,
+        };
+    (EMBED_TEXT_HEIGHT + deployment + results + cards) as u32
 }
 
 #[component]

@@ -84,7 +84,8 @@ fn use_focus_between_points(view: Option<View>) {
         let nth = |selector, index| select_all(&body(), selector).into_iter().nth(index);
         let link = match (before.point, after.point) {
             (None, Some(_)) => nth(".compare-back", 0),
-            (Some(left), None) => nth(".compare-picture a[aria-label]", left),
+            (Some(left), None) => nth(".compare-selection a", 0)
+                .or_else(|| nth(".compare-picture a[aria-label]", left)),
             _ => None,
         };
         if let Some(link) = link {

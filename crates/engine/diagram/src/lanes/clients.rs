@@ -137,6 +137,21 @@ struct LongWait<'a> {
     worst: &'a ClientMark,
 }
 
+/// The right edge of the marks that have been drawn, if any have.
+#[derive(Clone, Copy, Default)]
+struct Frontier(Option<f64>);
+
+impl Frontier {
+    /// Moves to the end of a mark, unless too little of it would show. Returns true if it moved.
+    fn advance(&mut self, area: Area) -> bool {
+        let is_visible = self.0.is_none_or(|edge| area.right >= edge + WIDTH_MIN / 2.0);
+        if is_visible {
+            self.0 = Some(area.right);
+        }
+        is_visible
+    }
+}
+
 impl ClientLanes {
     /// Reads the requests so far, with one lane for each client.
     #[must_use]
@@ -180,32 +195,31 @@ impl ClientLanes {
     ) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for (lane, marks) in self.0.iter().enumerate() {
-            let area = |start: Tick, end: Tick| {
+            let area_between = |start: Tick, end: Tick| {
                 let left = chart.axis.position(start);
                 chart.span(lane, left..chart.axis.position(end).max(left + WIDTH_MIN), thickness)
             };
 
-            let mut drawn_until = f64::NEG_INFINITY;
+            // A request with a symbol has a bar too, unless the square symbol would cover it.
+            let mut bars = Frontier::default();
             for mark in marks.iter().filter(|mark| !mark.is_long_wait()) {
-                let area = area(mark.operation.arrived, mark.until);
+                let area = area_between(mark.operation.arrived, mark.until);
                 let is_under_symbol = mark.kind.has_symbol() && area.width() <= thickness;
-                if !is_under_symbol && area.right >= drawn_until + WIDTH_MIN / 2.0 {
-                    drawn_until = area.right;
+                if !is_under_symbol && bars.advance(area) {
                     shapes.push(decorate(mark, ClientMarkKind::Answered.shape(area)));
                 }
             }
 
             for wait in long_waits(marks) {
-                shapes.push(decorate(wait.worst, wait.shape(area(wait.start, wait.end))));
+                shapes.push(decorate(wait.worst, wait.shape(area_between(wait.start, wait.end))));
             }
 
             let mut symbols = Vec::from_iter(marks.iter().filter(|mark| mark.kind.has_symbol()));
             symbols.compact_sort_by_key(|mark| mark.until);
-            let mut drawn_at = [f64::NEG_INFINITY; ClientMarkKind::ALL.len()];
+            let mut of_kind = [Frontier::default(); ClientMarkKind::ALL.len()];
             for mark in symbols {
-                let area = area(mark.operation.arrived, mark.until);
-                if area.right >= drawn_at[mark.kind as usize] + WIDTH_MIN / 2.0 {
-                    drawn_at[mark.kind as usize] = area.right;
+                let area = area_between(mark.operation.arrived, mark.until);
+                if of_kind[mark.kind as usize].advance(area) {
                     shapes.push(decorate(mark, mark.kind.shape(area)));
                 }
             }

@@ -13,6 +13,9 @@ const LEFT: f64 = 64.0;
 /// The distance of the outer points from the ends of the axis, which leaves room for their labels.
 const INSET: f64 = 22.0;
 const DOT_RADIUS: f64 = 3.5;
+const RING_RADIUS: f64 = 6.0;
+/// The width of the band behind the selected point.
+const SELECTION_WIDTH: f64 = 20.0;
 /// An axis is logarithmic if its values are positive, and span this factor.
 const LOGARITHMIC_SPAN: f64 = 50.0;
 /// The width of a line's sample in the legend.
@@ -47,12 +50,21 @@ struct Reading {
     median: Point,
     low: Point,
     high: Point,
+    is_ringed: bool,
 }
 
 /// Fits an axis to its values. A linear one starts at zero, so that differences keep their size.
 fn fit_axis(figure: Figure, values: &[f64], from: f64, to: f64) -> AxisScale {
     let axis = Axis { label: figure.heading(), unit: "", scale: scale_of(values), bounds: None };
     AxisScale::new(&axis, values.iter().copied().chain([0.0]), from, to)
+}
+
+fn horizontal_axis(positions: &[f64], left: f64, right: f64) -> AxisScale {
+    // Only the scale is used. The points label themselves.
+    let label = Figure::Throughput.heading();
+    let axis =
+        Axis { label, unit: "", scale: scale_of(positions), bounds: Some(bounds(positions)) };
+    AxisScale::new(&axis, positions.iter().copied(), left, right)
 }
 
 fn scale_of(values: &[f64]) -> Scale {
@@ -80,25 +92,28 @@ fn line(row: usize, points: impl Iterator<Item = Point>) -> Shape {
     Shape::path("curve-line", &path(points)).set("stroke-dasharray", DASHES[row % DASHES.len()])
 }
 
+/// A paragraph that gives the result away.
+fn answer(canvas: &mut Canvas, class: &str, sentence: &str) {
+    let mut lines = Canvas::new(canvas.width);
+    lines.y = canvas.y;
+    lines.paragraph(class, SMALL_FONT, sentence);
+    canvas.y = lines.y + 2.0;
+    canvas.shapes.push(Shape::group(ANSWER).with_all(lines.shapes));
+}
+
 impl CurvePicture<'_> {
-    /// Draws nothing unless the values are quantities.
+    /// Draws the charts at the top of an empty canvas, if the values are quantities.
     pub(super) fn charts(&self, canvas: &mut Canvas) {
         let curve = self.table.curve;
         let Some(positions) = curve.positions() else { return };
-        let axis = Axis {
-            label: curve.plot[0].heading(),
-            unit: "",
-            scale: scale_of(&positions),
-            bounds: Some(bounds(&positions)),
-        };
-        let (left, right) = (LEFT + INSET, self.width - MARGIN - INSET);
-        let axis = AxisScale::new(&axis, positions.iter().copied(), left, right);
+        let left = LEFT + INSET;
+        let axis = horizontal_axis(&positions, left, self.width - MARGIN - INSET);
         let mut columns = Vec::from_iter(positions.iter().enumerate().map(|(point, position)| {
             Column { point, x: axis.coordinate(*position).unwrap_or(left) }
         }));
         columns.compact_sort_by(|one, other| one.x.total_cmp(&other.x));
 
-        // The table below has the same figures, and its links serve the keyboard.
+        // A screen reader and the keyboard get the same figures from the table or the selection.
         let mut charts = Canvas::new(self.width);
         self.legend(&mut charts);
         let knees = self.knee_labels(&mut charts, &axis);
@@ -107,7 +122,13 @@ impl CurvePicture<'_> {
             self.chart(&mut charts, *figure, &columns, &knees);
         }
         self.axis_labels(&mut charts, &columns);
-        let links = self.column_links(&columns, top, charts.y - LINE);
+        let bottom = charts.y - LINE;
+        let links = self.column_links(&columns, top, bottom);
+        if let Some(column) = columns.iter().find(|column| Some(column.point) == self.selected) {
+            let half = SELECTION_WIDTH / 2.0;
+            let area = Area { left: column.x - half, top, right: column.x + half, bottom };
+            charts.shapes.insert(0, Shape::rect("curve-selection", area, 4.0));
+        }
         canvas.shapes.push(decorative(charts.shapes.into_iter().chain(links)));
         canvas.y = charts.y;
         if let count @ 2.. = self.table.seeds() {
@@ -115,7 +136,12 @@ impl CurvePicture<'_> {
             canvas.paragraph("is-dim", SMALL_FONT, &note);
         }
         canvas.y += MARGIN / 2.0;
-        self.knee_sentences(canvas);
+        for sentence in self.table.knee_sentences() {
+            answer(canvas, "", &sentence);
+        }
+        if self.selected.is_some() {
+            self.findings(canvas);
+        }
         canvas.rule();
     }
 
@@ -141,13 +167,18 @@ impl CurvePicture<'_> {
         marks
     }
 
-    fn knee_sentences(&self, canvas: &mut Canvas) {
-        for sentence in self.table.knee_sentences() {
-            let mut lines = Canvas::new(self.width);
-            lines.y = canvas.y;
-            lines.paragraph("", SMALL_FONT, &sentence);
-            canvas.y = lines.y + 2.0;
-            canvas.shapes.push(Shape::group(ANSWER).with_all(lines.shapes));
+    /// Without the table, only the selected point has its findings in words.
+    fn findings(&self, canvas: &mut Canvas) {
+        let rows = 0..self.table.curve.width();
+        for sentence in rows.clone().filter_map(|row| self.table.worst_anomalies(row)) {
+            answer(canvas, "is-anomaly", &sentence);
+        }
+        if self.table.points().any(|point| rows.clone().any(|row| point.has_findings(row))) {
+            let key = tr!(
+                self.table.language,
+                "A ringed point has a warning or an anomaly. Select it to read them."
+            );
+            answer(canvas, "is-dim", key);
         }
     }
 
@@ -192,8 +223,11 @@ impl CurvePicture<'_> {
         shapes.extend(knees.iter().map(|knee| knee.line(area.top, area.bottom)));
         for row in 0..self.table.curve.width() {
             let readings = columns.iter().map(|column| {
-                let range = self.table.point(column.point).spread(row, None, figure)?;
-                Reading::new(range, column.x, &axis, area)
+                let point = self.table.point(column.point);
+                let reading =
+                    Reading::new(point.spread(row, None, figure)?, column.x, &axis, area)?;
+                let is_ringed = self.selected.is_some() && point.has_findings(row);
+                Some(Reading { is_ringed, ..reading })
             });
             shapes.push(series(row, &Vec::from_iter(readings)));
         }
@@ -221,17 +255,21 @@ impl CurvePicture<'_> {
         canvas.y += 1.5 * LINE;
     }
 
-    /// Makes the part of the charts that is nearest to a point open its timelines.
+    /// Makes the part of the charts that is nearest to a point select it, or open its timelines.
     fn column_links(&self, columns: &[Column], top: f64, bottom: f64) -> Vec<Shape> {
-        let Some(url) = self.url else { return Vec::new() };
         let mut links = Vec::new();
         let mut left = LEFT;
         for (index, column) in columns.iter().enumerate() {
             let next = columns.get(index + 1);
             let right = next.map_or(self.width - MARGIN, |next| column.x.midpoint(next.x));
-            let link = Shape::new("a", "").set("href", &url(column.point)).set("tabindex", "-1");
             let area = Shape::rect("curve-column", Area { left, top, right, bottom }, 4.0);
-            links.push(link.with_tooltip(&self.link_name(column.point)).with(area));
+            if self.selected.is_some() {
+                links.push(area.set(Self::POINT, &column.point.to_string()));
+            } else if let Some(url) = self.url {
+                let link = Shape::new("a", "").set("href", &url(column.point));
+                let link = link.set("tabindex", "-1").with_tooltip(&self.link_name(column.point));
+                links.push(link.with(area));
+            }
             left = right;
         }
         links
@@ -243,7 +281,7 @@ impl Reading {
     fn new(range: FigureRange, x: f64, axis: &AxisScale, area: Area) -> Option<Self> {
         let at = |value| Some(Point::new(x, axis.coordinate(number(value)?)?));
         let high = at(range.max).unwrap_or(Point::new(x, area.top));
-        Some(Self { median: at(range.median)?, low: at(range.min)?, high })
+        Some(Self { median: at(range.median)?, low: at(range.min)?, high, is_ringed: false })
     }
 }
 
@@ -256,8 +294,9 @@ fn grid(axis: &AxisScale, area: Area, format: &dyn Fn(Value) -> String) -> Vec<S
     for tick in ticks {
         let [from, to] = [area.left, area.right].map(|x| Point::new(x, tick.at));
         let label = format(Value::Number(tick.value.round() as u64));
+        let label = label.strip_suffix(".0").unwrap_or(&label);
         shapes.push(Shape::line("client-rule", from, to));
-        shapes.push(text("is-dim", area.left - 6.0, tick.at, SMALL_FONT, "end", &label));
+        shapes.push(text("is-dim", area.left - 6.0, tick.at, SMALL_FONT, "end", label));
     }
     shapes
 }
@@ -273,6 +312,9 @@ fn series(row: usize, readings: &[Option<Reading>]) -> Shape {
         group.push(line(row, readings().map(|reading| reading.median)));
         for reading in readings() {
             group.push(Shape::circle("curve-dot", DOT_RADIUS).at(reading.median));
+            if reading.is_ringed {
+                group.push(Shape::circle("curve-ring", RING_RADIUS).at(reading.median));
+            }
         }
     }
     group

@@ -4,7 +4,7 @@ use quorate_diagram::{Font, Point, Shape};
 
 use super::canvas::{Canvas, MARGIN, SMALL_FONT};
 use super::{CurvePicture, Timelines};
-use crate::{CurveTable, Deployment, Table};
+use crate::{CurveTable, Deployment, Drawing, Table};
 
 /// The width at which every column fits.
 const WIDTH: f64 = 1_200.0;
@@ -38,7 +38,7 @@ impl Export<'_> {
                 (Deployment::of_point(table.comparison), timelines.draw(), table.conditions())
             }
             None => {
-                let picture = CurvePicture { table, width, url: None };
+                let picture = CurvePicture { table, width, url: None, selected: None };
                 // The basis already counts the seeds.
                 let conditions = CurveTable { spreads: &[], ..table }.conditions();
                 let conditions = format!("{} {conditions}", table.basis());
@@ -52,17 +52,23 @@ impl Export<'_> {
         canvas.paragraph("", LEAD_FONT, lead);
         canvas.y += MARGIN / 2.0;
 
-        let top = canvas.y;
-        canvas.rule();
-        canvas.y = top + deployment.height.max(result.y) + MARGIN / 2.0;
-        let [from, to] = [top, canvas.y].map(|y| Point::new(DEPLOYMENT_WIDTH, y));
-        canvas.shapes.push(Shape::line("client-rule", from, to));
-        canvas.shapes.push(Shape::group("").with(deployment.shape).at(Point::new(0.0, top)));
-        canvas.shapes.push(result.into_group(from));
-        canvas.rule();
-
+        side_by_side(&mut canvas, deployment, result);
         canvas.paragraph("is-dim", SMALL_FONT, &conditions);
         canvas.paragraph("is-dim", SMALL_FONT, table.model_limits());
         canvas.into_root()
     }
+}
+
+/// Draws the card between two rules, with a divider between its halves.
+fn side_by_side(canvas: &mut Canvas, deployment: Drawing, result: Canvas) {
+    let top = canvas.y;
+    let bottom = top + deployment.height.max(result.y) + MARGIN / 2.0;
+    let result_corner = Point::new(DEPLOYMENT_WIDTH, top);
+    canvas.rule();
+    let divider_end = Point::new(DEPLOYMENT_WIDTH, bottom);
+    canvas.shapes.push(Shape::line("client-rule", result_corner, divider_end));
+    canvas.shapes.push(Shape::group("").with(deployment.shape).at(Point::new(0.0, top)));
+    canvas.shapes.push(result.into_group(result_corner));
+    canvas.y = bottom;
+    canvas.rule();
 }

@@ -7,7 +7,8 @@ use super::canvas::{
     ANSWER, Canvas, HEADING_FONT, LINE, MARGIN, NAME_FONT, SMALL_FONT, VALUE_FONT, decorative,
     link, text,
 };
-use crate::{CurveTable, Deployment, Figure, Survival, SurvivalVerdict, Table, Value};
+use crate::rows::Scope;
+use crate::{Cell, CurveTable, Deployment, Figure, Survival, Table, Value};
 
 /// The width of the first column, with a point's value and its miniature.
 const POINT_WIDTH: f64 = 150.0;
@@ -17,6 +18,10 @@ const BAR_THICKNESS: f64 = 14.0;
 const BAR_LENGTH_MIN: f64 = 2.0;
 /// The room for the value after the longest bar.
 const VALUE_WIDTH: f64 = 58.0;
+const BAR_RADIUS: f64 = 2.0;
+/// The gaps between a bar and the region's name before it, and the value after it.
+const NAME_GAP: f64 = 8.0;
+const VALUE_GAP: f64 = 6.0;
 const ICON_WIDTH: f64 = 20.0;
 
 /// The picture of a curve.
@@ -27,6 +32,9 @@ pub struct CurvePicture<'a> {
     pub width: f64,
     /// The URL that opens a point's timelines. An exported picture has none.
     pub url: Option<&'a dyn Fn(usize) -> String>,
+    /// The point that the page describes beside the charts, which then have no table below them.
+    /// See [`CurveTable::first_selection`].
+    pub selected: Option<usize>,
 }
 
 /// What a column shows: one figure of a single row, or all figures of one of several rows.
@@ -70,6 +78,9 @@ impl Grid {
 }
 
 impl CurvePicture<'_> {
+    /// The attribute that has the index of a point, on the part of the charts that selects it.
+    pub const POINT: &'static str = "data-point";
+
     /// Draws the picture.
     #[must_use]
     pub fn shape(&self) -> Shape {
@@ -80,17 +91,25 @@ impl CurvePicture<'_> {
         let mut canvas = Canvas::new(self.width);
         self.charts(&mut canvas);
         let grid = self.grid();
-        self.header(&mut canvas, &grid);
-        for point in 0..self.table.curve.points.len() {
+        if self.selected.is_none() {
+            self.header(&mut canvas, &grid);
+            for point in 0..self.table.curve.points.len() {
+                canvas.rule();
+                self.point(&mut canvas, &grid, point);
+            }
             canvas.rule();
-            self.point(&mut canvas, &grid, point);
         }
-        canvas.rule();
         canvas.y += 3.0;
         for warning in self.table.warnings() {
             canvas.paragraph("is-anomaly", SMALL_FONT, &warning);
         }
-        self.key(&mut canvas, &grid);
+        if self.selected.is_none() {
+            self.bar_key(&mut canvas, &grid);
+        }
+        for row in 0..self.table.curve.width() {
+            let name = self.table.curve.row_name(row, self.table.language);
+            canvas.paragraph("is-dim", SMALL_FONT, &[name, self.table.details(row)].join(" · "));
+        }
         canvas
     }
 
@@ -127,7 +146,8 @@ impl CurvePicture<'_> {
         let fitting = ((self.width - left) / COLUMN_WIDTH_MIN) as usize;
         let columns_per_line = fitting.clamp(1, columns.len());
         let sites = self.table.curve.rows().flat_map(crate::Row::sites_with_clients);
-        let name_width = sites.map(|site| SMALL_FONT.width(&site.name) + 8.0).fold(0.0, f64::max);
+        let name_width =
+            sites.map(|site| SMALL_FONT.width(&site.name) + NAME_GAP).fold(0.0, f64::max);
         let column_width = (self.width - left) / columns_per_line as f64;
         Grid { columns, left, column_width, columns_per_line, name_width }
     }
@@ -201,28 +221,24 @@ impl CurvePicture<'_> {
             cell.paragraph("", HEADING_FONT, &column.heading);
         }
 
+        // A screen reader gets the whole cell as one sentence.
         let mut answer = Canvas::cell(cell.width);
         let mut spoken = vec![column.heading.clone()];
         for figure in &column.figures {
+            let heading = figure.heading().as_str(table.language);
             if column.figures.len() > 1 {
-                answer.paragraph("is-dim", SMALL_FONT, figure.heading().as_str(table.language));
+                answer.paragraph("is-dim", SMALL_FONT, heading);
             }
-            if self.table.curve.width() > 1 {
-                spoken.push(figure.heading().as_str(table.language).to_owned());
+            if heading != column.heading {
+                spoken.push(heading.to_owned());
             }
-            if let (Figure::WriteStall, Some(verdict)) = (figure, table.survival(column.row)) {
-                draw_verdict(&mut answer, verdict, &table, column.row);
-                spoken.push(verdict.headline(table.language));
-                spoken.extend(verdict.remarks(table.language));
+            if *figure == Figure::WriteStall {
+                spoken.extend(draw_verdict(&mut answer, &table, column.row));
             }
             spoken.extend(self.bars(&mut answer, grid, &table, column.row, *figure));
         }
         if column.has_findings {
-            let anomalies = table.anomalies(column.row);
-            answer.paragraph("is-anomaly", HEADING_FONT, &anomalies.join(" · "));
-            let warnings = table.warnings(column.row);
-            warnings.iter().for_each(|warning| answer.paragraph("is-anomaly", SMALL_FONT, warning));
-            spoken.extend(anomalies.into_iter().chain(warnings));
+            spoken.extend(draw_findings(&mut answer, &table, column.row));
         }
 
         let name = spoken.join(tr!(table.language, "; "));
@@ -242,38 +258,30 @@ impl CurvePicture<'_> {
     ) -> Vec<String> {
         let longest = self.longest_bar(figure);
         let mut spoken = Vec::new();
-        for scope in table.comparison.rows[row].scopes(figure) {
-            let left = if scope.region.is_some() { grid.name_width } else { 0.0 };
+        for Scope { name, region } in table.comparison.rows[row].scopes(figure) {
+            let left = if region.is_some() { grid.name_width } else { 0.0 };
             let y = cell.y + BAR_PITCH / 2.0;
             let room = (cell.width - left - VALUE_WIDTH).max(BAR_LENGTH_MIN);
-            let median = table.spread(row, scope.region, figure).map(|range| range.median);
-            let (class, length) = match median {
-                Some(Value::Never) => ("curve-bar is-endless", room),
-                Some(Value::Number(value)) => {
-                    ("curve-bar", (room * value as f64 / longest as f64).max(BAR_LENGTH_MIN))
-                }
-                None => ("", 0.0),
-            };
-            let (top, bottom) = (y - BAR_THICKNESS / 2.0, y + BAR_THICKNESS / 2.0);
-            cell.shapes.push(Shape::rect(
-                class,
-                Area { left, top, right: left + length, bottom },
-                2.0,
-            ));
 
-            let value = table.median_cell(row, scope.region, figure);
-            let class = if value.is_anomaly { "is-anomaly" } else { "" };
-            cell.shapes.push(text("is-dim", left - 8.0, y, SMALL_FONT, "end", &scope.name));
-            cell.shapes.push(text(
-                class,
-                left + length + 6.0,
-                y,
-                VALUE_FONT,
-                "start",
-                &value.value,
-            ));
+            // An unknown figure has no bar.
+            let mut right = left;
+            if let Some(range) = table.spread(row, region, figure) {
+                let (class, length) = match range.median {
+                    Value::Never => ("curve-bar is-endless", room),
+                    Value::Number(value) => ("curve-bar", room * value as f64 / longest as f64),
+                };
+                right += length.max(BAR_LENGTH_MIN);
+                let half = BAR_THICKNESS / 2.0;
+                let area = Area { left, top: y - half, right, bottom: y + half };
+                cell.shapes.push(Shape::rect(class, area, BAR_RADIUS));
+            }
+
+            let Cell { value, is_anomaly, .. } = table.median_cell(row, region, figure);
+            let class = if is_anomaly { "is-anomaly" } else { "" };
+            cell.shapes.push(text("is-dim", left - NAME_GAP, y, SMALL_FONT, "end", &name));
+            cell.shapes.push(text(class, right + VALUE_GAP, y, VALUE_FONT, "start", &value));
             cell.y += BAR_PITCH;
-            spoken.push(format!("{} {}", scope.name, value.value).trim().to_owned());
+            spoken.push(if region.is_some() { format!("{name} {value}") } else { value });
         }
         spoken
     }
@@ -289,8 +297,8 @@ impl CurvePicture<'_> {
         }
     }
 
-    /// Says what the bars are, and what each row promises and assumes.
-    fn key(&self, canvas: &mut Canvas, grid: &Grid) {
+    /// Says what the bars are.
+    fn bar_key(&self, canvas: &mut Canvas, grid: &Grid) {
         let CurveTable { curve, language, .. } = self.table;
         let figures = &grid.columns[0].figures;
         let has_sites = curve.rows().any(|row| row.scopes(figures[0])[0].region.is_some());
@@ -310,10 +318,6 @@ impl CurvePicture<'_> {
                 tr!(language, "Each bar is for the clients of one region."),
             );
         }
-        for row in 0..curve.width() {
-            let parts = [curve.row_name(row, language), self.table.details(row)];
-            canvas.paragraph("is-dim", SMALL_FONT, &parts.join(" · "));
-        }
     }
 }
 
@@ -331,30 +335,38 @@ fn first_column(canvas: &mut Canvas, grid: &Grid, draw: &dyn Fn(&mut Canvas)) ->
     bottom
 }
 
-fn draw_verdict(cell: &mut Canvas, verdict: SurvivalVerdict, table: &Table<'_>, row: usize) {
+/// Draws a row's anomalies and warnings, and returns them.
+fn draw_findings(cell: &mut Canvas, table: &Table<'_>, row: usize) -> Vec<String> {
+    let anomalies = table.anomalies(row);
+    let warnings = table.warnings(row);
+    cell.paragraph("is-anomaly", HEADING_FONT, &anomalies.join(" · "));
+    for warning in &warnings {
+        cell.paragraph("is-anomaly", SMALL_FONT, warning);
+    }
+    [anomalies, warnings].concat()
+}
+
+/// Draws what became of a row's writes, if it had a fault. Returns that in words.
+fn draw_verdict(cell: &mut Canvas, table: &Table<'_>, row: usize) -> Vec<String> {
     const CHECK: &str = "M1 0 5 4 13 -5";
     const CROSS: &str = "M2 -5 12 5M12 -5 2 5";
     const CLOCK: &str = "M7 -6A6 6 0 1 0 7 6A6 6 0 1 0 7 -6M7 -3V0L9 2";
     const DASH: &str = "M2 0H12";
 
+    let Some(verdict) = table.survival(row) else { return Vec::new() };
     // A check mark vouches for the whole row, and not just for its writes.
-    let is_flawless = table.anomalies(row).is_empty() && table.warnings(row).is_empty();
     let (class, icon) = match verdict.worst {
-        Survival::KeepsWriting if is_flawless => ("curve-icon is-good", CHECK),
+        Survival::KeepsWriting if !table.has_findings(row) => ("curve-icon is-good", CHECK),
         Survival::KeepsWriting | Survival::Unknown => ("curve-icon", DASH),
         Survival::Resumes(_) => ("curve-icon", CLOCK),
         Survival::FallsBehind | Survival::NeverResumes => ("curve-icon is-bad", CROSS),
     };
     let y = cell.y + LINE / 2.0 + 2.0;
     cell.shapes.push(Shape::path(class, icon).at(Point::new(0.0, y)));
-    cell.shapes.push(text(
-        "",
-        ICON_WIDTH,
-        y,
-        NAME_FONT,
-        "start",
-        &verdict.headline(table.language),
-    ));
+    let headline = verdict.headline(table.language);
+    let remarks = verdict.remarks(table.language);
+    cell.shapes.push(text("", ICON_WIDTH, y, NAME_FONT, "start", &headline));
     cell.y += LINE + 6.0;
-    cell.paragraph("is-dim", SMALL_FONT, &verdict.remarks(table.language).join(" · "));
+    cell.paragraph("is-dim", SMALL_FONT, &remarks.join(" · "));
+    [vec![headline], remarks].concat()
 }

@@ -28,6 +28,13 @@ const CROWN_WIDTH: f64 = 16.0;
 /// The distances between the labels of the time axis, in order of preference.
 const TICK_SPACINGS: [f64; 3] = [56.0, 40.0, 28.0];
 const PLAY_RADIUS: f64 = 12.0;
+/// The most lines on which the faults are labeled.
+const FAULT_LINES_MAX: usize = 3;
+/// The distance of the headings' second line from the first row.
+const HEADING_GAP: f64 = 10.0;
+/// The width of a symbol in the legend, and the distance from its left edge to its label.
+const SYMBOL_WIDTH: f64 = 16.0;
+const LABEL_OFFSET: f64 = 22.0;
 
 /// The picture of a comparison.
 pub struct Timelines<'a> {
@@ -35,27 +42,39 @@ pub struct Timelines<'a> {
     pub table: Table<'a>,
     /// The width in pixels.
     pub width: f64,
-    /// The URL that opens a row's run at a time. An exported picture has none.
+    /// The URL that opens a row's run at a time. An exported picture has none. A mark's link only
+    /// names its [row](Self::MARK_ROW) and [time](Self::MARK_TIME), because a picture has up to
+    /// thousands of marks, and each URL contains the whole scenario.
     #[expect(clippy::type_complexity, reason = "an alias would only hide the signature")]
     pub url: Option<&'a dyn Fn(&Row, Tick) -> Option<String>>,
     /// The browsing context in which those URLs open.
     pub target: &'a str,
 }
 
-/// Draws a picture from top to bottom.
-struct Painter<'a> {
-    picture: &'a Timelines<'a>,
-    /// The medians that each lane has beside it.
-    medians: Vec<Figure>,
-    has_failure_column: bool,
-    axis: TimeAxis,
+/// How the width is divided among the regions' names, the lanes and the figures.
+struct Columns {
     /// The horizontal extent of the lanes.
     left: f64,
     right: f64,
+    /// The medians that each lane has beside it.
+    medians: Vec<Figure>,
+    has_failure_column: bool,
+}
+
+/// Draws a picture from top to bottom.
+struct Painter<'a> {
+    picture: &'a Timelines<'a>,
+    columns: Columns,
+    axis: TimeAxis,
     canvas: Canvas,
 }
 
 impl Timelines<'_> {
+    /// The attribute of a mark's link that has the index of its row.
+    pub const MARK_ROW: &'static str = "data-row";
+    /// The attribute of a mark's link that has its time.
+    pub const MARK_TIME: &'static str = "data-time";
+
     /// Draws the picture.
     #[must_use]
     pub fn shape(&self) -> Shape {
@@ -77,47 +96,50 @@ fn crown(center: Point) -> Shape {
         .at(center)
 }
 
-impl<'a> Painter<'a> {
-    fn new(picture: &'a Timelines<'a>) -> Self {
-        let table = picture.table;
+impl Columns {
+    fn fit(table: &Table<'_>, width: f64) -> Self {
         let regions = table.comparison.rows.iter().flat_map(Row::regions);
         let widest = regions.map(|region| SMALL_FONT.width(&region.name)).fold(0.0, f64::max);
-        let left = 1.5 * MARGIN + CROWN_WIDTH + widest;
+        let left = MARGIN + CROWN_WIDTH + widest + MARGIN / 2.0;
 
+        let room = (width - MARGIN - left - LANES_WIDTH_LEGIBLE).max(0.0);
         let mut medians = vec![Figure::WriteP50, Figure::ReadP50];
         medians.retain(|figure| table.has_requests_for(*figure));
-        let room = picture.width - MARGIN - left - LANES_WIDTH_LEGIBLE;
         medians.truncate((room / MEDIAN_COLUMN) as usize);
-        let mut right = picture.width - MARGIN - MEDIAN_COLUMN * medians.len() as f64;
+        let before_medians = width - MARGIN - MEDIAN_COLUMN * medians.len() as f64;
+
         let has_failures = table.has_requests_for(Figure::StaleReads)
             || (0..table.results.len()).any(|row| !table.failures(row).is_empty());
-        let has_failure_column = has_failures && right - FAILURE_COLUMN - left >= LANES_WIDTH_MIN;
-        if has_failure_column {
-            right -= FAILURE_COLUMN;
-        }
-        right = right.max(left + MARK_THICKNESS);
+        let before_failures = before_medians - FAILURE_COLUMN;
+        let has_failure_column = has_failures && before_failures - left >= LANES_WIDTH_MIN;
+        let right = if has_failure_column { before_failures } else { before_medians };
+        Self { left, right: right.max(left + MARK_THICKNESS), medians, has_failure_column }
+    }
+}
 
-        let marks = || table.results.iter().flat_map(|result| result.lanes.marks());
-        let faults =
-            || table.results.iter().flat_map(|result| &result.faults).map(|fault| fault.time);
-        let from = marks().map(|mark| mark.operation.arrived).chain(faults()).min().unwrap_or(0);
-        let to = marks().map(|mark| mark.until).chain(faults()).max().unwrap_or(0);
-        let axis = TimeAxis::linear((from, to.max(from + 1)), left..right - MARK_THICKNESS / 2.0);
-        Self {
-            picture,
-            medians,
-            has_failure_column,
-            axis,
-            left,
-            right,
-            canvas: Canvas::new(picture.width),
-        }
+/// The times of the first and the last request or fault.
+fn time_range(results: &[RowResult]) -> (Tick, Tick) {
+    let marks = || results.iter().flat_map(|result| result.lanes.marks());
+    let faults = || results.iter().flat_map(|result| &result.faults).map(|fault| fault.time);
+    let from = marks().map(|mark| mark.operation.arrived).chain(faults()).min().unwrap_or(0);
+    let to = marks().map(|mark| mark.until).chain(faults()).max().unwrap_or(0);
+    (from, to.max(from + 1))
+}
+
+impl<'a> Painter<'a> {
+    fn new(picture: &'a Timelines<'a>) -> Self {
+        let columns = Columns::fit(&picture.table, picture.width);
+        // The symbol of the last mark is centered on its time.
+        let extent = columns.left..columns.right - MARK_THICKNESS / 2.0;
+        let axis = TimeAxis::linear(time_range(picture.table.results), extent);
+        Self { picture, columns, axis, canvas: Canvas::new(picture.width) }
     }
 
     /// A chart whose first lane begins at the current height.
     fn chart(&self, lanes: usize) -> LaneChart {
         let bottom = self.canvas.y + LANE_PITCH * lanes as f64;
-        let bounds = Area { left: self.left, top: self.canvas.y, right: self.right, bottom };
+        let bounds =
+            Area { left: self.columns.left, top: self.canvas.y, right: self.columns.right, bottom };
         LaneChart::horizontal(
             self.axis.clone(),
             bounds,
@@ -127,7 +149,7 @@ impl<'a> Painter<'a> {
     }
 
     fn median_right(&self, column: usize) -> f64 {
-        self.right + MEDIAN_COLUMN * (column + 1) as f64
+        self.columns.right + MEDIAN_COLUMN * (column + 1) as f64
     }
 
     /// The times to label. A scale needs two, even in a narrow embed.
@@ -135,7 +157,7 @@ impl<'a> Painter<'a> {
         let mut ticks = Vec::new();
         for spacing in TICK_SPACINGS {
             ticks = self.axis.ticks(spacing);
-            ticks.retain(|(_, x)| *x < self.right - MARGIN / 2.0);
+            ticks.retain(|(_, x)| *x < self.columns.right - MARGIN / 2.0);
             if ticks.len() > 1 {
                 break;
             }
@@ -143,52 +165,68 @@ impl<'a> Painter<'a> {
         ticks
     }
 
-    /// The faults, the times, and the headings of the columns.
     fn header(&mut self) {
-        let Table { results, language, .. } = self.picture.table;
-        let faults = results.iter().map(|result| &result.faults).max_by_key(|faults| faults.len());
-        let faults = faults.into_iter().flatten().map(|fault| (fault.time, fault.action.clone()));
-        let (faults, lanes) = self.chart(3).events(0..3, &Vec::from_iter(faults));
-        let mut shapes = vec![Shape::group("client-faults").with_all(faults)];
-        self.canvas.y += LANE_PITCH * lanes.max(1) as f64;
-        let chart = self.chart(0);
-        shapes.extend(self.ticks().into_iter().map(|tick| chart.tick_label(tick)));
+        let mut shapes = vec![self.fault_labels()];
+        let axis_only = self.chart(0);
+        shapes.extend(self.ticks().into_iter().map(|tick| axis_only.tick_label(tick)));
         self.canvas.y += LINE + 2.0;
-
-        let upper = self.canvas.y - 10.0 - LINE;
-        for (column, figure) in self.medians.iter().enumerate() {
-            let kind = match figure {
-                Figure::WriteP50 => tr!(language, "Write" as column),
-                _ => tr!(language, "Read" as column),
-            };
-            let x = self.median_right(column);
-            shapes.push(text("", x, upper, HEADING_FONT, "end", kind));
-            shapes.push(text(
-                "is-dim",
-                x,
-                upper + LINE,
-                SMALL_FONT,
-                "end",
-                tr!(language, "median" as column),
-            ));
-        }
-        if self.has_failure_column && self.picture.table.has_requests_for(Figure::StaleReads) {
-            let heading = Figure::StaleReads.heading().as_str(language);
-            shapes.push(text("", self.picture.width - MARGIN, upper, HEADING_FONT, "end", heading));
-        }
+        shapes.extend(self.column_headings());
         self.canvas.shapes.push(decorative(shapes));
     }
 
-    /// Makes a shape open a row's run. Only a link with a name is a tab stop, because a row has
-    /// dozens of marks.
-    fn link(&self, row: usize, time: Tick, name: Option<&str>, shape: Shape) -> Shape {
+    /// All rows run the same schedule, but one that stopped early has only the first faults.
+    fn fault_labels(&mut self) -> Shape {
+        let of_rows = self.picture.table.results.iter().map(|result| &result.faults);
+        let faults = of_rows.max_by_key(|faults| faults.len()).into_iter().flatten();
+        let events = Vec::from_iter(faults.map(|fault| (fault.time, fault.action.clone())));
+        let (labels, lines_used) = self.chart(FAULT_LINES_MAX).events(0..FAULT_LINES_MAX, &events);
+        self.canvas.y += LANE_PITCH * lines_used.max(1) as f64;
+        Shape::group("client-faults").with_all(labels)
+    }
+
+    /// Two lines that end just above the current height.
+    fn column_headings(&self) -> Vec<Shape> {
+        let table = self.picture.table;
+        let language = table.language;
+        let lower = self.canvas.y - HEADING_GAP;
+        let upper = lower - LINE;
+        let mut shapes = Vec::new();
+        for (column, figure) in self.columns.medians.iter().enumerate() {
+            let kind = if *figure == Figure::WriteP50 {
+                tr!(language, "Write" as column)
+            } else {
+                tr!(language, "Read" as column)
+            };
+            let x = self.median_right(column);
+            let median = tr!(language, "median" as column);
+            shapes.push(text("", x, upper, HEADING_FONT, "end", kind));
+            shapes.push(text("is-dim", x, lower, SMALL_FONT, "end", median));
+        }
+        if self.columns.has_failure_column && table.has_requests_for(Figure::StaleReads) {
+            let heading = Figure::StaleReads.heading().as_str(language);
+            shapes.push(text("", self.picture.width - MARGIN, upper, HEADING_FONT, "end", heading));
+        }
+        shapes
+    }
+
+    /// Makes a shape open a row's run.
+    fn link(&self, row: usize, time: Tick, name: &str, shape: Shape) -> Shape {
         let row = &self.picture.table.comparison.rows[row];
         let Some(url) = self.picture.url.and_then(|url| url(row, time)) else { return shape };
-        let link = match name {
-            Some(name) => link(&url, name, shape),
-            None => Shape::new("a", "").set("href", &url).set("tabindex", "-1").with(shape),
-        };
-        link.set("target", self.picture.target)
+        link(&url, name, shape).set("target", self.picture.target)
+    }
+
+    /// A mark is no tab stop, because a row has dozens.
+    fn mark_link(&self, row: usize, time: Tick, shape: Shape) -> Shape {
+        if self.picture.url.is_none() {
+            return shape;
+        }
+        Shape::new("a", "")
+            .set(Timelines::MARK_ROW, &row.to_string())
+            .set(Timelines::MARK_TIME, &time.to_string())
+            .set("tabindex", "-1")
+            .set("target", self.picture.target)
+            .with(shape)
     }
 
     fn row(&mut self, index: usize) {
@@ -206,12 +244,12 @@ impl<'a> Painter<'a> {
         for warning in table.warnings(index) {
             self.canvas.paragraph("is-anomaly", SMALL_FONT, &warning);
         }
-        if !self.has_failure_column {
+        if !self.columns.has_failure_column {
             self.failure_line(index);
         }
         self.canvas.shapes.push(self.medians(index));
         let mut height = LANE_PITCH * result.lanes.0.len() as f64;
-        if self.has_failure_column {
+        if self.columns.has_failure_column {
             height = height.max(self.failure_column(index));
         }
         let answer = Shape::group(ANSWER).with_all(self.canvas.shapes.split_off(answer_from));
@@ -226,9 +264,10 @@ impl<'a> Painter<'a> {
         let Some(fault) = result.faults.first().filter(|_| self.picture.url.is_some()) else {
             return Shape::group("");
         };
-        let left = self.axis.position(fault.time).max(self.left);
+        let left = self.axis.position(fault.time).max(self.columns.left);
         let bottom = self.canvas.y + LANE_PITCH * result.lanes.0.len() as f64;
-        let area = Area { left, top: self.canvas.y, right: self.right + MARGIN / 2.0, bottom };
+        let area =
+            Area { left, top: self.canvas.y, right: self.columns.right + MARGIN / 2.0, bottom };
         let question = LaneChart::text("is-dim", area.center(), NAME_FONT, "?");
         decorative([Shape::rect("", area, 2.0), question]).set("class", "client-curtain")
     }
@@ -237,9 +276,9 @@ impl<'a> Painter<'a> {
     fn fault_bands(&self, result: &RowResult, top: f64) -> Shape {
         let bands = result.disturbed.iter().filter_map(|period| {
             let [left, right] = [period.start, period.end]
-                .map(|time| self.axis.position(time).clamp(self.left, self.right));
+                .map(|time| self.axis.position(time).clamp(self.columns.left, self.columns.right));
             let area = Area { left, top, right: right.max(left + 2.0), bottom: self.canvas.y };
-            (left < self.right && right > self.left)
+            (left < self.columns.right && right > self.columns.left)
                 .then(|| Shape::rect("client-disturbed", area, 0.0))
         });
         decorative(bands)
@@ -251,7 +290,7 @@ impl<'a> Painter<'a> {
         let mut shapes = Vec::new();
         for region in 0..table.results[row].regions.len() {
             let y = self.canvas.y + LANE_PITCH * (region as f64 + 0.5);
-            for (column, figure) in self.medians.iter().enumerate() {
+            for (column, figure) in self.columns.medians.iter().enumerate() {
                 let cell = table.cell(row, Some(region), *figure);
                 let value = shortened(VALUE_FONT, cell.value, MEDIAN_COLUMN - 2.0);
                 let class = if cell.is_anomaly { "is-anomaly" } else { "" };
@@ -302,11 +341,15 @@ impl<'a> Painter<'a> {
             title.push(
                 button.with(Shape::path("", "M-3 -5 5 0 -3 5Z")).at(Point::new(x + PLAY_RADIUS, y)),
             );
-            x += 2.0 * PLAY_RADIUS + 8.0;
+            // The gap before the button belongs to the link too.
+            let right = x + 2.0 * PLAY_RADIUS;
+            let area = Area { left: MARGIN, top: y - PLAY_RADIUS, right, bottom: y + PLAY_RADIUS };
+            title.push(Shape::rect("curve-column", area, 4.0));
+            x = right + 8.0;
         }
         let first = results[index].lanes.marks().map(|mark| mark.operation.arrived).min();
         let label = tr!(language, "Open the run of {name}", name = row.name(language));
-        self.canvas.shapes.push(self.link(index, first.unwrap_or(0), Some(&label), title));
+        self.canvas.shapes.push(self.link(index, first.unwrap_or(0), &label, title));
         self.canvas.y += 2.0 * PLAY_RADIUS;
 
         let mut details = self.picture.table.details(index);
@@ -360,7 +403,7 @@ impl<'a> Painter<'a> {
             figure = figure.heading().as_str(language),
             time = format_duration(time)
         );
-        self.link(row, time, Some(&name), shape)
+        self.link(row, time, &name, shape)
     }
 
     fn lanes(&self, index: usize, result: &RowResult) -> Shape {
@@ -373,10 +416,10 @@ impl<'a> Painter<'a> {
             // Without a track, the random gaps between requests would look like outages.
             shapes.push(Shape::rect(
                 "client-track",
-                chart.span(lane, self.left..self.right, MARK_THICKNESS),
+                chart.span(lane, self.columns.left..self.columns.right, MARK_THICKNESS),
                 2.0,
             ));
-            let end = Point::new(self.left - MARGIN / 2.0, chart.point(lane, 0).y);
+            let end = Point::new(self.columns.left - MARGIN / 2.0, chart.point(lane, 0).y);
             shapes.push(text("is-dim", end.x, end.y, SMALL_FONT, "end", &region.name));
             if leader_site == Some(&region.name) {
                 let x = end.x - SMALL_FONT.width(&region.name) - CROWN_WIDTH / 2.0 - 1.0;
@@ -385,15 +428,14 @@ impl<'a> Painter<'a> {
         }
         let language = self.picture.table.language;
         shapes.extend(result.lanes.shapes(&chart, MARK_THICKNESS, &|mark, shape| {
-            self.link(index, mark.until, None, shape.with_tooltip(&mark.text(language)))
+            self.mark_link(index, mark.until, shape.with_tooltip(&mark.text(language)))
         }));
         decorative(shapes)
     }
 
-    /// Explains the marks that occur.
-    fn legend(&mut self) {
+    /// The symbol and the label of everything that occurs in the lanes.
+    fn legend_entries(&self) -> Vec<(Shape, &'static str)> {
         let Table { comparison, results, language, .. } = self.picture.table;
-        let area = |bottom: f64| Area { left: 0.0, top: -bottom, right: 16.0, bottom };
         let mut entries = Vec::new();
         for kind in ClientMarkKind::ALL {
             if results.iter().any(|result| result.lanes.marks().any(|mark| mark.kind == kind)) {
@@ -404,24 +446,34 @@ impl<'a> Painter<'a> {
         if rows.any(|(row, result)| {
             result.leader().is_some_and(|node| row.sites().site_of(node).is_some())
         }) {
-            entries.push((crown(Point::new(8.0, 0.0)), tr!(language, "leader at the start")));
+            entries.push((
+                crown(Point::new(SYMBOL_WIDTH / 2.0, 0.0)),
+                tr!(language, "leader at the start"),
+            ));
         }
         if results.iter().any(|result| !result.disturbed.is_empty()) {
-            let band = Shape::rect("client-disturbed", area(MARK_THICKNESS / 2.0), 0.0);
+            let half = MARK_THICKNESS / 2.0;
+            let area = Area { left: 0.0, top: -half, right: SYMBOL_WIDTH, bottom: half };
+            let band = Shape::rect("client-disturbed", area, 0.0);
             entries.push((band, tr!(language, "during a fault")));
         }
+        entries
+    }
 
+    fn legend(&mut self) {
+        const LINE_CENTER: f64 = 11.0;
         self.canvas.rule();
-        let (mut x, mut shapes) = (MARGIN, Vec::new());
-        for (symbol, label) in entries {
-            let width = 22.0 + SMALL_FONT.width(label);
+        let mut x = MARGIN;
+        let mut shapes = Vec::new();
+        for (symbol, label) in self.legend_entries() {
+            let width = LABEL_OFFSET + SMALL_FONT.width(label);
             if x > MARGIN && x + width > self.picture.width - MARGIN {
-                (x, self.canvas.y) = (MARGIN, self.canvas.y + LINE + 2.0);
+                x = MARGIN;
+                self.canvas.y += LINE + 2.0;
             }
-            let entry = Shape::group("")
-                .with(symbol)
-                .with(text("is-dim", 22.0, 0.0, SMALL_FONT, "start", label));
-            shapes.push(entry.at(Point::new(x, self.canvas.y + 11.0)));
+            let label = text("is-dim", LABEL_OFFSET, 0.0, SMALL_FONT, "start", label);
+            let entry = Shape::group("").with(symbol).with(label);
+            shapes.push(entry.at(Point::new(x, self.canvas.y + LINE_CENTER)));
             x += width + MARGIN;
         }
         self.canvas.shapes.push(decorative(shapes));
