@@ -4,7 +4,6 @@ use serde_json::json;
 
 use crate::downloads::benchmarked_sites;
 use crate::page::{Key, Page, PageBuilder};
-use crate::pictures::save_contact_sheet;
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 use crate::simulator::run_fragment;
 
@@ -181,14 +180,4 @@ fn benchmark_time_until_a_comparison_is_drawn() {
             println!("{}: drawn after {} ms", site.display(), page.evaluate("return drawn"));
         }
     }
-}
-
-/// Exports the README's comparison, as a user would. Run it with `cargo xtask readme-picture`.
-#[test]
-#[ignore = "overwrites a tracked file"]
-fn generator_readme_comparison() {
-    let page = open(PageBuilder::new("#/compare").with_script(CAPTURE_DOWNLOADS));
-    page.find("button", "Share").click();
-    let rows = json!([[["", download(&page, "Save SVG").1]]]);
-    save_contact_sheet(rows, ".github/compare.png");
 }

@@ -11,13 +11,18 @@ use crate::editor::paste;
 use crate::figures::open_picture_tab;
 use crate::guided_labs::{ONE_CORE, solution, test_and_replay_first_failure};
 use crate::page::{Page, PageBuilder};
-use crate::sharing::download;
+use crate::sharing::{CAPTURE_DOWNLOADS, download};
 use crate::simulator::{FIVE_NODES, PANELS, run_fragment};
 
 /// A run with two leaders, one on each side of a network partition. One leader is committing an
 /// entry.
 const PARTITION: &str = "#/lab?s=1.raft.n5.c2.x1.w0~100.fire.B.election~400.cut.AB-CDE\
     ~450.fire.C.election~600.X.B.S3~700.Y.C.S8~727.end";
+
+/// The question of the README and of `docs/deployments.md`.
+const QUESTION: &str = "#/compare/leader-placement";
+/// A bar of that question's picture, once all seeds have run.
+const ANSWER: &str = ".compare-picture:not([data-pending]) .curve-bar";
 
 /// A lesson and a step of each family, in the rows of the README's picture.
 const FAMILIES: [&[(&str, &str, u32)]; 2] = [
@@ -72,8 +77,19 @@ fn generator_readme_families() {
     save_contact_sheet(json!(rows), ".github/families.png");
 }
 
+/// Exports the README's question, as a user would. Run it with `cargo xtask readme-picture`.
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_comparison() {
+    let page = PageBuilder::new(QUESTION).with_script(CAPTURE_DOWNLOADS).open();
+    page.select(ANSWER);
+    page.find("button", "Share").click();
+    let rows = json!([[["", download(&page, "Save SVG").1]]]);
+    save_contact_sheet(rows, ".github/compare.png");
+}
+
 /// Saves the rows of a [`CONTACT_SHEET`] at a path in the repository.
-pub(crate) fn save_contact_sheet(rows: serde_json::Value, path: &str) {
+fn save_contact_sheet(rows: serde_json::Value, path: &str) {
     let bytes = PageBuilder::new(PARTITION).open().evaluate_with(CONTACT_SHEET, vec![rows]);
     let png: Vec<u8> = serde_json::from_value(bytes).expect("an array of bytes");
     fs::write(repository().join(path), png).expect("failed to write the picture");
@@ -143,6 +159,17 @@ fn generator_readme_manual_simulator() {
     page.wait_until_settled();
     page.evaluate_with(NUMBER_PARTS, vec![json!(SIMULATOR_PARTS)]);
     save_for_manual(&page, "simulator");
+}
+
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn generator_readme_manual_deployments() {
+    let page = manual_window(QUESTION).open();
+    page.select(ANSWER);
+    page.find("button", "Edit").click();
+    page.find("combobox", "Vary");
+    page.select(ANSWER);
+    save_for_manual(&page, "deployments");
 }
 
 #[test]

@@ -24,14 +24,18 @@ const PAGE: &str = "command.md";
 const REFERENCE: &str = "reference/cli.md";
 
 /// The pages with CLI examples, and the locale in which to run them.
-const PAGES: [(&str, &str); 7] = [
+const PAGES: [(&str, &str); 11] = [
+    ("../README.md", "C.UTF-8"),
     (PAGE, "C.UTF-8"),
     (REFERENCE, "C.UTF-8"),
     ("teaching.md", "C.UTF-8"),
     ("assignments.md", "C.UTF-8"),
+    ("deployments.md", "C.UTF-8"),
     ("measurements.md", "C.UTF-8"),
+    ("zh-CN/README.md", "zh_CN.UTF-8"),
     ("zh-CN/teaching.md", "zh_CN.UTF-8"),
     ("zh-CN/assignments.md", "zh_CN.UTF-8"),
+    ("zh-CN/deployments.md", "zh_CN.UTF-8"),
 ];
 
 /// Git for Windows includes a shell, but does not add it to the `PATH`.
