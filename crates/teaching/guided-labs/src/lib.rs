@@ -19,7 +19,7 @@
 //!
 //! **The tests adopt a solution's names.** A [`probe`] run shows what it calls its timers and
 //! messages. The tests use these [`names`], or fail with a *Lab convention*. A few rules still need
-//! a field's name, and `docs/reference/grading.md` lists them.
+//! a field's name, and `docs/reference/labs.md` lists them.
 //!
 //! **A scheduled election or ballot starts, or the result says so.** If a node does not act on one
 //! of the [`cues`], the run will [`fast_forward`] it. If that fails in every run, the test is
