@@ -3,8 +3,8 @@
 use quorate_core::{HeadStart, NodeId};
 
 use crate::action::Group;
+use crate::analysis::NoVerdict;
 use crate::record::Record;
-use crate::run_history::NoVerdict;
 use crate::world::World;
 
 impl World {

@@ -56,6 +56,7 @@
 //! progress, and checks that it does.
 
 mod action;
+mod analysis;
 mod apply_action;
 mod assumptions;
 mod availability;
@@ -88,7 +89,6 @@ mod random_stream;
 mod record;
 mod results;
 mod run;
-mod run_history;
 mod selection;
 mod setup;
 mod shared_items;
@@ -105,13 +105,14 @@ pub use action::{
     Action, ActionFault, DiskMode, Fault, Group, MessageId, NetworkChange, NodeRole, NodeVerb,
     ScheduledAction, Targets, Timestamp,
 };
-pub use assumptions::BrokenAssumption;
-pub use availability::{Availability, AvailabilityChange};
-pub use client::{
-    Client, ClientAnomaly, ClientFigures, ClientOperation, ClientReport, DivergedKey, Latency,
-    LostClientWrite, NoResponse, Pace, Probe, SESSIONS_MAX, StaleRead, StoredCopy, Wait, Waits,
+pub use analysis::{
+    ClientAnomaly, ClientFigures, ClientReport, DivergedKey, HistoryVerdict, Latency,
+    LostClientWrite, NoVerdict, RunHistory, StaleRead, StoredCopy, Wait, Waits, WeakerModel,
     service_times,
 };
+pub use assumptions::BrokenAssumption;
+pub use availability::{Availability, AvailabilityChange};
+pub use client::{Client, ClientOperation, NoResponse, Pace, Probe, SESSIONS_MAX};
 pub use clock::Clock;
 pub use cost::{Costs, QueuePlace, Queueing, Usage};
 pub use faults::{FaultIntensity, SAFETY_PHASE, Trial, generate_trial};
@@ -132,7 +133,6 @@ pub use record::{
     significance,
 };
 pub use run::Run;
-pub use run_history::{HistoryVerdict, NoVerdict, RunHistory, WeakerModel};
 pub use setup::{NODES_MAX, Network, Setup, TimerAccuracy, TypedSettings};
 pub use shared_items::SharedItems;
 pub use sides::components;

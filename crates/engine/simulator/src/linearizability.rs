@@ -14,9 +14,9 @@ use quorate_core::{
 use quorate_history_checker::{Bounds, OnlineChecker, OnlineStatus, ServiceModel, Verdict, check};
 
 use crate::action::Action;
+use crate::analysis::{NoVerdict, calls, model};
 use crate::client::ClientOperation;
 use crate::record::Record;
-use crate::run_history::{NoVerdict, calls, model};
 use crate::setup::Setup;
 use crate::world::World;
 

@@ -6,7 +6,7 @@ use quorate_core::Tick;
 use quorate_history_checker::Bounds;
 
 use crate::action::{Action, ScheduledAction, Timestamp};
-use crate::client::HistoryCache;
+use crate::analysis::HistoryCache;
 use crate::record::Record;
 use crate::setup::Setup;
 use crate::world::World;

@@ -10,8 +10,9 @@ use quorate_core::{
 use quorate_history_checker::Bounds;
 
 use crate::action::Timestamp;
+use crate::analysis::{BOUNDS, HistoryCache, NoVerdict};
 use crate::assumptions::BrokenAssumption;
-use crate::client::{Client, HistoryCache};
+use crate::client::Client;
 use crate::clock::Clock;
 use crate::effects::NodeExecutor;
 use crate::host::Host;
@@ -24,7 +25,6 @@ use crate::nodes::Nodes;
 use crate::pattern::MessageRule;
 use crate::queue::{Entry, PendingEvent};
 use crate::record::{Detail, EventKind, LossReason, Lost, NodeSnapshot, Record};
-use crate::run_history::{BOUNDS, NoVerdict};
 use crate::setup::Setup;
 use crate::shared_items::SharedItems;
 

@@ -5,7 +5,6 @@ use quorate_core::{
 };
 
 use super::session::PendingRequest;
-use super::versions::acknowledged_at;
 use super::{Client, ClientAction, NoResponse};
 use crate::kernel::Kernel;
 use crate::network::flight::Packet;
@@ -99,7 +98,7 @@ impl World {
             return None;
         }
         let newest = siblings.iter().max_by_key(|sibling| {
-            operation(sibling.write).map(|write| (acknowledged_at(write), write.invoked))
+            operation(sibling.write).map(|write| (write.acknowledged_at(), write.invoked))
         })?;
         Some(OperationResult::Value(newest.value))
     }

@@ -4,17 +4,12 @@
 //! simulator to execute. Its requests use *sessions*, each with one request at a time. Scripted
 //! requests use the first, which has the client's own ID. Only a probe opens more.
 
-mod anomaly;
 mod attempts;
 mod driver;
 mod operation;
 mod policy;
 mod probe;
-mod replicas;
-mod report;
 mod session;
-mod versions;
-mod waits;
 
 use quorate_core::fifo::take_first;
 use quorate_core::random::{Purpose, below, between};
@@ -24,18 +19,13 @@ use quorate_core::{
     SharedVec, Tick, text,
 };
 
-pub use self::anomaly::{ClientAnomaly, DivergedKey, LostClientWrite, StaleRead};
 use self::attempts::successor;
 pub use self::operation::{ClientOperation, NoResponse};
 pub(crate) use self::policy::ClientPolicy;
 use self::policy::Servers;
 pub(crate) use self::probe::Arrivals;
 pub use self::probe::{Pace, Probe};
-pub use self::replicas::StoredCopy;
-pub use self::report::{ClientFigures, ClientReport};
 use self::session::{PendingRequest, Session};
-pub(crate) use self::versions::HistoryCache;
-pub use self::waits::{Latency, Wait, Waits, service_times};
 use crate::kernel::Kernel;
 use crate::network::flight::{Reply, Request};
 use crate::queue::{Entry, PendingEvent, Queue};
@@ -142,6 +132,15 @@ impl Client {
             is_workload_scheduled: false,
             draw_count: 0,
         }
+    }
+
+    pub(crate) const fn id(&self) -> NodeId {
+        self.id
+    }
+
+    /// The number of changes to its operations.
+    pub(crate) const fn revision(&self) -> u64 {
+        self.revision
     }
 
     /// All operations that the client has sent, oldest first.

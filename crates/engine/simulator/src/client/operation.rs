@@ -76,6 +76,11 @@ impl ClientOperation {
         }
     }
 
+    /// The time of its acknowledgment, or the end of time if it has none.
+    pub(crate) fn acknowledged_at(&self) -> Tick {
+        self.acknowledgment().map_or(Tick::MAX, |(time, _)| time)
+    }
+
     /// The time until which the client has waited by `now`, or `None` if it does not wait.
     #[must_use]
     pub const fn waited_until(&self, now: Tick) -> Option<Tick> {
@@ -88,7 +93,7 @@ impl ClientOperation {
 
     /// True if this operation was acknowledged before `other` began. Within one tick, only the
     /// operations of one session have a known order.
-    pub(super) fn precedes(&self, other: &Self) -> bool {
+    pub(crate) fn precedes(&self, other: &Self) -> bool {
         let Some((time, _)) = self.acknowledgment() else { return false };
         let is_earlier_request = self.command.id.client == other.command.id.client
             && self.command.id.sequence < other.command.id.sequence;

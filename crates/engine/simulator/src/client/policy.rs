@@ -129,7 +129,7 @@ impl Servers {
 }
 
 impl Kernel {
-    pub(super) const fn client_timeout(&self) -> Tick {
+    pub(crate) const fn client_timeout(&self) -> Tick {
         match self.client_policy {
             ClientPolicy::Probe { timeout, .. } => timeout,
             ClientPolicy::Scripted => default_timeout(self.setup.network.delay.1),

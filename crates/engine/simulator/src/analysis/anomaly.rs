@@ -6,9 +6,10 @@ use quorate_core::{
 };
 use quorate_history_checker::{self as history_checker, Origin, stale_read_sentence};
 
-use super::versions::{History, Producers, acknowledged_at};
-use super::{ClientOperation, StoredCopy};
-use crate::run_history::{HistoryVerdict, explain_conflict, model};
+use super::replicas::StoredCopy;
+use super::run_history::{HistoryVerdict, explain_conflict, model};
+use super::versions::{History, Producers};
+use crate::client::ClientOperation;
 use crate::world::World;
 
 /// With more nodes, a sentence counts them instead of naming them.
@@ -144,7 +145,7 @@ impl StaleRead {
         let origin = |request: ClientOperation| Origin::Request {
             client: request.command.id.client,
             operation: request.command.operation,
-            time: acknowledged_at(&request),
+            time: request.acknowledged_at(),
         };
         let key = self.read.command.operation.key();
         let value = self.value.map(|value| value.to_string());
@@ -247,7 +248,7 @@ impl Damage {
             }
         }
         if copies.len() > 1 {
-            let latest = acknowledged.max_by_key(|write| acknowledged_at(write)).copied();
+            let latest = acknowledged.max_by_key(|write| write.acknowledged_at()).copied();
             self.diverged_keys.push(DivergedKey { key, copies, latest });
         }
     }
@@ -261,7 +262,7 @@ impl World {
         let mut anomalies = self.all_anomalies();
         let is_current = |anomaly: &ClientAnomaly| match anomaly {
             ClientAnomaly::StaleRead(stale) => {
-                acknowledged_at(&stale.read).saturating_add(1) >= self.now()
+                stale.read.acknowledged_at().saturating_add(1) >= self.now()
             }
             _ => false,
         };
@@ -343,7 +344,7 @@ impl World {
         for ((key, writes), copies) in history.writes.iter().zip(self.stored_copies(&keys)?) {
             damage.add(*key, writes, copies);
         }
-        damage.lost_writes.compact_sort_by_key(|lost| acknowledged_at(&lost.write));
+        damage.lost_writes.compact_sort_by_key(|lost| lost.write.acknowledged_at());
 
         // After a restart or an election, servers agree before they have applied their logs.
         if let Some(lost) = damage.lost_writes.last() {

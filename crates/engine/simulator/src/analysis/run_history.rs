@@ -11,7 +11,8 @@ use quorate_history_checker::{
     ServiceModel, Store, Verdict, bars, causal, conflict_sentence, sequential, session,
 };
 
-use crate::client::{ClientOperation, StaleRead};
+use super::anomaly::StaleRead;
+use crate::client::ClientOperation;
 use crate::linearizability::LINEARIZABILITY;
 use crate::setup::Setup;
 use crate::world::World;

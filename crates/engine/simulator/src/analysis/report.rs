@@ -3,8 +3,9 @@
 
 use quorate_core::{NodeId, Operation, Tick};
 
+use super::anomaly::{DivergedKey, LostClientWrite, StaleRead};
 use super::waits::{WaitSample, Waits, service_times};
-use super::{Client, DivergedKey, LostClientWrite, StaleRead};
+use crate::client::Client;
 use crate::world::World;
 
 /// What the clients of a run have experienced. An operation lasts from its arrival to its
@@ -101,7 +102,7 @@ impl World {
         };
 
         // A write that builds on a value can lose another without leaving an older value behind.
-        let operations = || self.clients.iter().flat_map(|client| client.operations.iter());
+        let operations = || self.clients.iter().flat_map(|client| client.operations().iter());
         let has_updates = operations().any(|operation| {
             matches!(operation.command.operation, Operation::Add { .. } | Operation::Cas { .. })
         });
@@ -109,7 +110,7 @@ impl World {
             lost_writes.take_if(|lost| lost.is_empty());
         }
 
-        let clients = Vec::from_iter(self.clients.iter().map(|client| client.id));
+        let clients = Vec::from_iter(self.clients.iter().map(Client::id));
         let has_timeouts = operations().any(|operation| operation.has_timed_out);
         ClientReport {
             total: self.client_figures(&clients),

@@ -5,7 +5,7 @@
 
 use quorate_core::{CompactSort, Tick};
 
-use super::ClientOperation;
+use crate::client::ClientOperation;
 
 /// With fewer requests, the 99th percentile would only be the maximum.
 const PERCENTILE_REQUESTS_MIN: usize = 100;

@@ -7,11 +7,12 @@
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
-use quorate_core::{Key, Operation, SortedMap, Tick};
+use quorate_core::{Key, Operation, SortedMap};
 use quorate_history_checker as history_checker;
 
-use super::{ClientOperation, StaleRead};
-use crate::run_history::{HistoryVerdict, NoVerdict, calls, model};
+use super::anomaly::StaleRead;
+use super::run_history::{HistoryVerdict, NoVerdict, calls, model};
+use crate::client::{Client, ClientOperation};
 use crate::world::World;
 
 /// The history of each key, and what follows from the history alone.
@@ -45,7 +46,7 @@ impl<'a> Producers<'a> {
             }
         };
         let latest = self.latest.get_or_insert_with(value, || write);
-        if acknowledged_at(write) >= acknowledged_at(latest) {
+        if write.acknowledged_at() >= latest.acknowledged_at() {
             *latest = write;
         }
     }
@@ -58,11 +59,6 @@ impl<'a> Producers<'a> {
             None => value.is_none(),
         }
     }
-}
-
-/// The time of an operation's acknowledgment, or the end of time if it has none.
-pub(super) fn acknowledged_at(operation: &ClientOperation) -> Tick {
-    operation.acknowledgment().map_or(Tick::MAX, |(time, _)| time)
 }
 
 /// The latest [`History`], with the revision that it describes. A copy of the simulator starts
@@ -80,7 +76,7 @@ impl World {
     /// A number that grows whenever a client operation begins, times out or ends.
     #[must_use]
     pub fn client_revision(&self) -> u64 {
-        self.clients.iter().map(|client| client.revision).sum()
+        self.clients.iter().map(Client::revision).sum()
     }
 
     /// Returns `None` unless the responses are those of a store with independent keys.
