@@ -1,22 +1,22 @@
 //! Parses the `PROTOCOL` constant, which declares a script's metadata and defaults.
 
+mod diagram_lines;
 pub(crate) mod inputs;
 pub(crate) mod teaching;
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Faults, Service, Tick, Transport, majority};
 
+use self::diagram_lines::DiagramLines;
 use self::inputs::{DeclaredCommand, DeclaredInput, Kind, Number};
 use self::teaching::{Bound, Clocks, DeclaredBug, Label, Named, Setting, SettingValues, flag};
 use crate::API_VERSION;
 use crate::diagnostic::{Diagnostic, Localized, localized, sanitize_line};
-use crate::diagram::DiagramLines;
-use crate::inputs::WARNING_FUNCTION;
 use crate::limits::{KINDS_MAX, NAME_BYTES_MAX, NODES_MAX, OPENING_CHARACTERS_MAX};
-use crate::node::Handler;
-use crate::program::Program;
+use crate::names::{DIAGRAMS_FUNCTION, Handler, WARNING_FUNCTION};
 use crate::syntax::Outline;
 use crate::value::Value;
 
@@ -203,8 +203,12 @@ impl Declarations {
     }
 
     /// Overrides the current values with the entries of the script's `PROTOCOL` constant.
-    pub(crate) fn read(&mut self, program: &Program, outline: &Outline) -> Result<(), Diagnostic> {
-        let Some(declared) = program.constant(CONSTANT) else { return Ok(()) };
+    pub(crate) fn read(
+        &mut self,
+        constants: &BTreeMap<String, Value>,
+        outline: &Outline,
+    ) -> Result<(), Diagnostic> {
+        let Some(declared) = constants.get(CONSTANT) else { return Ok(()) };
         if !matches!(declared, Value::Map(_)) {
             let message = localized!("`{CONSTANT}` must be a map");
             return Err(outline.error_in_constant(CONSTANT, CONSTANT, message));
@@ -308,7 +312,7 @@ impl Declarations {
 
     /// True if a declaration makes Quorate call the function with this name.
     pub(crate) fn enables(&self, function: &str) -> bool {
-        self.diagrams.is_some() && function == crate::diagram::FUNCTION
+        self.diagrams.is_some() && function == DIAGRAMS_FUNCTION
             || !self.commands.is_empty() && function == Handler::Command.signature().0
             || self.has_input_warning && function == WARNING_FUNCTION
             || self.computes_input(function)

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
+use crate::names::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
 
 /// The keywords that protocols can use.
 pub const KEYWORDS: &[&str] = &[

@@ -2,7 +2,7 @@
 
 use quorate_core::{AnyMessage, AnyProtocol};
 
-use crate::definition::definition;
+use crate::compiler::definition;
 use crate::limits::TEXT_CHARACTERS_MAX;
 use crate::message::RhaiMessage;
 use crate::value::Value;

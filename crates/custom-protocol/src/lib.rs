@@ -19,27 +19,33 @@
 //! extracted from the token stream. The engine requires `'static` metadata, so it is leaked once
 //! per distinct source. The total amount of leaked memory is capped.
 
-mod advice;
+mod compiler;
 mod declarations;
 mod definition;
 mod diagnostic;
 mod diagram;
+mod diagram_inputs;
 mod highlight;
 mod inputs;
 mod inspect;
+mod leak;
 pub mod limits;
 pub mod listing;
 mod message;
 mod metadata;
+mod names;
 mod narration;
 mod node;
 mod observer;
 mod outcome;
 mod packing;
+mod plan;
 mod program;
+mod program_cache;
 mod prompt;
 mod protocol;
 mod request;
+mod rules;
 mod sandbox;
 mod syntax;
 mod topic;
@@ -47,18 +53,18 @@ mod usage;
 mod value;
 mod view;
 
-pub use definition::{
-    check, compile, compile_with_checker, has_diagrams, has_room, install, property_line,
-    property_warnings, warnings,
+pub use compiler::{
+    check, compile, compile_topic, compile_with_checker, has_diagrams, has_room, install,
+    property_line, property_warnings, warnings,
 };
 pub use diagnostic::Diagnostic;
-pub use diagram::diagram_error;
 pub use highlight::{KEYWORDS, Token, TokenKind, tokenize};
 pub use inspect::{ScriptValue, timer_and_message_names};
-pub use node::{ConsoleLine, Execution, StateField, execution, printed, run_warnings, state};
+pub use names::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
+pub use node::{
+    ConsoleLine, Execution, StateField, diagram_error, execution, printed, run_warnings, state,
+};
 pub use outcome::{final_state, is_narrated};
-pub use sandbox::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
-pub use topic::compile_topic;
 
 /// The version of the script API. Scripts declare it as `api` in `PROTOCOL`.
 pub const API_VERSION: i64 = 1;

@@ -7,11 +7,9 @@ use rhai::Dynamic;
 
 use crate::definition::Definition;
 use crate::diagnostic::{Localized, localized};
+use crate::names::TYPE_FIELD;
 use crate::value::Value;
 use crate::view;
-
-/// The field that contains the message type.
-pub(crate) const TYPE_FIELD: &str = "type";
 
 #[derive(Clone)]
 pub(crate) struct RhaiMessage {

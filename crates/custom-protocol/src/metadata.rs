@@ -3,18 +3,17 @@
 use std::collections::BTreeMap;
 
 use quorate_core::{
-    Bug, Choice, Environment, Kind, Language, Meta, NoticeInfo, Parameter, Phrase, ProtocolSource,
+    Bug, Choice, Environment, Kind, Meta, NoticeInfo, Parameter, Phrase, ProtocolSource,
     Recipients, Role, RuleInfo, Shape, TimerInfo, Tone, phrase,
 };
 
 use crate::declarations::teaching::SettingValues;
 use crate::declarations::{DEADLINE, DURATION_MAX, Declarations};
-use crate::diagnostic::Localized;
+use crate::leak::{leak_commands, leak_label, leak_name, leak_phrase, leak_rule};
 use crate::limits::{KINDS_MAX, NAME_BYTES_MAX};
-use crate::narration::leak_rule;
-use crate::node::RULES;
-use crate::observer::PropertyPlan;
+use crate::plan::PropertyPlan;
 use crate::prompt;
+use crate::rules::{RULES, needs_prompts};
 use crate::syntax::{self, Outline};
 
 /// The role of a node without a `role` field.
@@ -189,21 +188,6 @@ fn distinct<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     distinct
 }
 
-pub(crate) fn leak_phrase(text: &Localized) -> &'static Phrase<0> {
-    // Replace braces, which would be parsed as placeholders.
-    let translations =
-        Language::ALL.map(|language| text.get(language).replace('{', "(").replace('}', ")"));
-    Box::leak(Box::new(Phrase::new(format!("\0{}", translations.join("\0")).leak())))
-}
-
-fn leak_name(name: &str) -> &'static Phrase<0> {
-    leak_phrase(&Localized::untranslated(name))
-}
-
-pub(crate) fn leak_label(name: &str, declarations: &Declarations) -> &'static Phrase<0> {
-    declarations.label_text(name).map_or_else(|| leak_name(name), leak_phrase)
-}
-
 fn leak_role(name: &str, label: &'static Phrase<0>, declared: Option<Tone>) -> &'static Role {
     let id = kebab_case(name).unwrap_or_else(|| DEFAULT_ROLE.id.to_owned());
     let style = ROLE_STYLES.iter().find(|(names, ..)| names.contains(&id.as_str()));
@@ -289,8 +273,8 @@ fn parameters(declarations: &Declarations, plan: &PropertyPlan) -> &'static [Par
 
 fn rules(declarations: &Declarations) -> &'static [&'static RuleInfo] {
     let declared = declarations.rules.iter().map(|(id, narration)| leak_rule(id, narration));
-    let prompts = prompt::RULES.iter().filter(|_| declarations.has_prompts);
-    declared.chain(prompts.chain(RULES).copied()).collect::<Vec<_>>().leak()
+    let built_in = RULES.iter().filter(|rule| declarations.has_prompts || !needs_prompts(rule));
+    declared.chain(built_in.copied()).collect::<Vec<_>>().leak()
 }
 
 fn bugs(declarations: &Declarations, plan: &PropertyPlan) -> &'static [Bug] {
@@ -345,7 +329,7 @@ pub(crate) fn meta(
         heartbeats: &[],
         timers: timers.collect::<Vec<_>>().leak(),
         notices: NOTICES,
-        admin_commands: crate::inputs::leak_commands(declarations),
+        admin_commands: leak_commands(declarations),
         roles: roles.leak(),
         rules: rules(declarations),
         defining_rules: &[],

@@ -1,13 +1,12 @@
 //! Turns a script's values into text, for its rules, message labels and diagrams.
 
-use quorate_core::{Argument, Language, NodeId, Phrase, RuleFired, RuleInfo, Tick};
+use quorate_core::{Argument, Language, NodeId, Phrase, RuleFired, Tick};
 
 use crate::declarations::teaching::is_record;
 use crate::definition::Definition;
 use crate::diagnostic::Localized;
 use crate::limits::TEXT_CHARACTERS_MAX;
 use crate::value::Value;
-use crate::view::as_node;
 
 /// The text of a firing. `call` counts the handler's calls of `rule`, to find the firing's fields.
 static NARRATION: Phrase<3> = Phrase::new("node,text,call,\0{text}\0");
@@ -46,15 +45,6 @@ impl Firing {
     }
 }
 
-pub(crate) fn leak_rule(id: &str, narration: &Localized) -> &'static RuleInfo {
-    let translations = Language::ALL.map(|it| narration.get(it).replace(":node}", "}"));
-    let parts = format!("node,text,call,\0{}", translations.join("\0"));
-    let template = *Box::leak(Box::new(Phrase::<3>::new(parts.leak()))).template();
-    let id = id.to_owned().leak();
-    let rule = RuleInfo { id, source: "", template, mark: None, is_minor: false, stake: None };
-    Box::leak(Box::new(rule))
-}
-
 /// Replaces `{field}` and `{field:node}`. A placeholder without a field remains visible.
 pub(crate) fn fill(template: &str, fields: &Value, language: Language) -> String {
     let mut parts = template.split('{');
@@ -79,7 +69,7 @@ fn node_names(value: &Value) -> String {
         Value::Array(_) | Value::Unit => {
             quorate_core::diagrams::names(value.elements().iter().map(node_names))
         }
-        _ => as_node(value).map_or_else(|| value.to_string(), |node| node.to_string()),
+        _ => value.as_node().map_or_else(|| value.to_string(), |node| node.to_string()),
     }
 }
 

@@ -1,5 +1,7 @@
 //! A node that runs a script's handlers.
 
+pub(crate) mod view;
+
 use std::any::Any;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -12,88 +14,27 @@ use quorate_core::{
 };
 use rhai::Dynamic;
 
-use crate::definition::{Definition, Programs};
+use crate::definition::Definition;
 use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::diagram_inputs::DrawnNode;
 use crate::limits::HANDLER_OPERATIONS_MAX;
 use crate::message::RhaiMessage;
+use crate::names::{DISK_FIELD, Handler};
 use crate::narration::{Firing, StepNote};
-use crate::program::Call;
+use crate::program::{Call, VALUES_PER_WORK, WORK_PER_CALL};
+use crate::program_cache::Programs;
 use crate::prompt::{self, Question};
+use crate::rules::{BECOMES_LEADER, CHANGES_ROLE, PRINTS};
 use crate::sandbox::{Caller, ClusterInfo, HandlerCall};
-use crate::syntax::Outline;
 use crate::usage::Usage;
 use crate::value::{State, Value};
-use crate::{inputs, topic, view};
+use crate::view::text;
+use crate::{inputs, topic};
 
-/// The field of `this` that survives a crash.
-pub(crate) const DISK_FIELD: &str = "disk";
 /// The maximum length of a name or value in a [`StateField`].
 const FIELD_CHARACTERS_MAX: usize = 2_000;
-/// Converting or comparing this many values costs one operation.
-pub(crate) const VALUES_PER_WORK: usize = 2;
-/// The overhead of a function call, in operations.
-pub(crate) const WORK_PER_CALL: u64 = 10;
 /// The cost of executing an effect, in operations.
 const WORK_PER_EFFECT: u64 = 5;
-
-quorate_core::rules! {
-    PRINTS(node, text, line) from "" =
-        "{node} prints “{text}” (line {line})";
-    CHANGES_ROLE(node, role) from "" = "{node} becomes {role}";
-    BECOMES_LEADER(node, role) from "" marks Election = "{node} becomes {role}";
-}
-
-/// An event handler that a script can define.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Handler {
-    Start,
-    Message,
-    Timer,
-    Request,
-    Disconnect,
-    /// Only a script that enables prompts has this handler, so it is not in [`Self::ALL`].
-    Answer,
-    /// Likewise for a script that declares commands.
-    Command,
-}
-
-impl Handler {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Start, Self::Message, Self::Timer, Self::Request, Self::Disconnect];
-
-    /// The function's name and parameters.
-    pub(crate) const fn signature(self) -> (&'static str, &'static [&'static str]) {
-        match self {
-            Self::Start => ("on_start", &[]),
-            Self::Message => ("on_message", &["from", "msg"]),
-            Self::Timer => ("on_timer", &["name"]),
-            Self::Request => ("on_request", &["request"]),
-            Self::Disconnect => ("on_disconnect", &["peer"]),
-            Self::Answer => ("on_answer", &["subject", "index"]),
-            Self::Command => ("on_command", &["command"]),
-        }
-    }
-
-    /// Returns the handlers that a script defines, and validates their parameter counts.
-    pub(crate) fn defined_in(outline: &Outline) -> Result<Vec<Self>, Diagnostic> {
-        let mut handlers = Vec::new();
-        for function in &outline.functions {
-            let mut all = Self::ALL.into_iter();
-            let Some(handler) = all.find(|it| it.signature().0 == function.name.text) else {
-                continue;
-            };
-            let (name, parameters) = handler.signature();
-            if function.parameters.len() != parameters.len() {
-                let parameters = parameters.join(", ");
-                return Err(function.name.error(localized!(
-                    "this handler must be declared as `fn {name}({parameters})`"
-                )));
-            }
-            handlers.push(handler);
-        }
-        Ok(handlers)
-    }
-}
 
 /// The input of a node's most recent step.
 #[derive(Clone)]
@@ -322,7 +263,7 @@ impl RhaiNode {
     /// Stops the node because its handler failed.
     fn halt(&mut self, error: Diagnostic, env: &mut Env<'_>) {
         let excuse = topic::excuse(self.definition, &error);
-        let reason = excuse.unwrap_or_else(|| view::text(error.with_line().pooled()));
+        let reason = excuse.unwrap_or_else(|| text(error.with_line().pooled()));
         env.effects.push(Effect::Halt(Box::new(reason)));
         self.error = Some(error);
         self.questions.clear();
@@ -439,7 +380,17 @@ impl AnyNode for RhaiNode {
     }
 
     fn script_diagrams(&self, run: &DiagramSource<'_>) -> Option<Vec<Panel>> {
-        crate::diagram::panels(self.definition, &self.programs, run)
+        self.definition.declarations.diagrams.as_ref()?;
+        let nodes = run.state.processes.iter().filter_map(|process| {
+            let node = Self::of(process)?;
+            Some(DrawnNode {
+                state: node.state(),
+                status: process.status,
+                delivered: &node.delivered,
+                prompt: node.questions.first().map(|question| &question.subject),
+            })
+        });
+        crate::diagram::panels(self.definition, &self.programs, run, &Vec::from_iter(nodes))
     }
 
     fn prompt(&self) -> Option<Prompt> {
@@ -447,11 +398,7 @@ impl AnyNode for RhaiNode {
     }
 
     fn refusal(&self) -> Option<Text> {
-        if let LastInput::Refused(reason) = self.last_input {
-            Some(view::text(reason))
-        } else {
-            None
-        }
+        if let LastInput::Refused(reason) = self.last_input { Some(text(reason)) } else { None }
     }
 
     fn finished_rounds(&self) -> u64 {
@@ -538,6 +485,12 @@ pub fn run_warnings(processes: &[Process]) -> Vec<Diagnostic> {
         .at(line, 0)
     };
     lines.into_iter().map(warning).collect()
+}
+
+/// The first error in the latest drawing of a node's script.
+#[must_use]
+pub fn diagram_error(process: &Process) -> Option<Diagnostic> {
+    RhaiNode::of(process)?.definition.programs().diagrams.error.borrow().clone()
 }
 
 /// A field of `this` or of `this.disk`.

@@ -6,9 +6,10 @@ use crate::declarations::Declarations;
 use crate::diagnostic::sanitize_line;
 use crate::narration::Firing;
 use crate::node::RhaiNode;
-use crate::prompt;
+use crate::node::view::state_fields;
+use crate::rules::needs_prompts;
 use crate::value::Value;
-use crate::view::{NODE_FIELDS, QUORUM_FIELDS, as_node, state_fields};
+use crate::view::{NODE_FIELDS, QUORUM_FIELDS};
 
 /// Further fields that hold nodes, in a script that labels its fields.
 const NEIGHBOR_FIELDS: &str =
@@ -19,8 +20,7 @@ const VALUE_CHARACTERS_MAX: usize = 64;
 /// True for a rule that the script declares, and for its prompts and their answers.
 #[must_use]
 pub fn is_narrated(fired: &RuleFired) -> bool {
-    !fired.rule.is_minor
-        && (Firing::call_of(fired).is_some() || prompt::RULES.contains(&fired.rule))
+    !fired.rule.is_minor && (Firing::call_of(fired).is_some() || needs_prompts(fired.rule))
 }
 
 /// Formats a node's fields, starting with those in `show`. If the script labels some of them, the
@@ -85,7 +85,7 @@ impl Writer<'_> {
         let holds_nodes = NODE_FIELDS.contains(&name)
             || NEIGHBOR_FIELDS.split(' ').any(|it| it == name) && self.has_labels
             || QUORUM_FIELDS.contains(&name) && matches!(value, Value::Array(_));
-        match (value, as_node(value)) {
+        match (value, value.as_node()) {
             (_, Some(node)) if holds_nodes => node.to_string(),
             (Value::Unit, _) => "–".to_owned(),
             (Value::Bool(flag), _) => if *flag { "✓" } else { "✗" }.to_owned(),

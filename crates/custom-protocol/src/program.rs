@@ -1,6 +1,7 @@
 //! A compiled script: either the user's protocol, or a checker script that defines properties for
 //! it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use quorate_core::Digest;
@@ -12,6 +13,11 @@ use crate::limits::{HANDLER_OPERATIONS_MAX, LINE_CHARACTERS_MAX, SOURCE_BYTES_MA
 use crate::sandbox::{Budget, CallResult, Caller, Sandbox, Script, with_sandbox};
 use crate::syntax::{Outline, instrument, line_and_column};
 use crate::value::{Size, Value};
+
+/// Converting or comparing this many values costs one operation.
+pub(crate) const VALUES_PER_WORK: usize = 2;
+/// The overhead of a function call, in operations.
+pub(crate) const WORK_PER_CALL: u64 = 10;
 
 /// The executable form of a script. It cannot be shared between threads.
 pub(crate) struct Program {
@@ -56,8 +62,8 @@ impl Program {
         })
     }
 
-    pub(crate) fn constant(&self, name: &str) -> Option<&Value> {
-        self.script.constants.get(name)
+    pub(crate) fn constants(&self) -> &BTreeMap<String, Value> {
+        &self.script.constants
     }
 
     /// True if the function may modify its first argument.

@@ -12,16 +12,12 @@ use quorate_core::{Digest, Effect, Env, Prompt, PromptOption, RuleLogging, Stabl
 use crate::declarations::teaching::{check_keys, field, is_record, optional, sentence};
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{PROMPT_OPTIONS_MAX, PROMPTS_MAX, STRING_BYTES_MAX, VALUES_MAX};
+use crate::rules::{ASKS, CHOOSES};
 use crate::value::Value;
 
 pub(crate) const TIMER_NAME: &str = "answer";
 /// The timer comes first in a script that enables prompts.
 pub(crate) const TIMER: TimerCode = TimerCode { kind: 0, subject: 0 };
-
-quorate_core::rules! {
-    ASKS(node, question) from "" = "{node} must choose: {question}";
-    CHOOSES(node, option) from "" = "{node} chooses “{option}”";
-}
 
 pub(crate) struct Question {
     pub(crate) subject: Value,

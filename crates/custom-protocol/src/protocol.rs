@@ -16,7 +16,8 @@ use quorate_core::{
 use crate::declarations::teaching::Bound;
 use crate::declarations::{Check, Layout};
 use crate::definition::Definition;
-use crate::node::{Handler, RhaiNode, empty_disk};
+use crate::names::Handler;
+use crate::node::{RhaiNode, empty_disk};
 use crate::observer::Observer;
 use crate::sandbox::ClusterInfo;
 use crate::value::Value;

@@ -1,15 +1,9 @@
-//! Compiles scripted topics, which have their own ID and teaching material.
+//! What sets a scripted topic apart: its own ID and teaching material.
 
 use quorate_core::{Bug, Meta, ProtocolSource, ScriptedTopic, Text, text};
-use quorate_scenario::custom::CompileResult;
 
-use crate::definition::{Definition, Inference, compile_error, define};
+use crate::definition::Definition;
 use crate::diagnostic::Diagnostic;
-
-/// Compiles a topic's code. Repeated calls return the same reference.
-pub fn compile_topic(topic: &'static ScriptedTopic, code: &str) -> CompileResult {
-    define(code, "", Some(topic), Inference::Trusted).map_err(compile_error)
-}
 
 /// If a topic's code has exhausted a budget, returns the reason why the result is unknown. The
 /// reader did not write that code, and the limit says nothing about the algorithm.

@@ -6,11 +6,12 @@ use std::iter::Sum;
 use std::ops::Add;
 use std::rc::Rc;
 
-use quorate_core::{Command, Digest, StableHash};
+use quorate_core::meta::{InputInfo, InputKind};
+use quorate_core::{Command, Digest, NodeId, StableHash};
 use rhai::{Array, Dynamic, Identifier, ImmutableString, Map};
 
 use crate::diagnostic::{Localized, localized, sanitize_line};
-use crate::limits::{DEPTH_MAX, STRING_BYTES_MAX, TEMPORARY_DEPTH_MAX, VALUES_MAX};
+use crate::limits::{DEPTH_MAX, NODES_MAX, STRING_BYTES_MAX, TEMPORARY_DEPTH_MAX, VALUES_MAX};
 use crate::request;
 
 /// A plain data value. Cloning or hashing an array or a map takes constant time.
@@ -317,8 +318,21 @@ impl Value {
         self.get(name).unwrap_or(&Self::Unit)
     }
 
+    /// Converts a stored value to the type that the script sees.
+    pub(crate) fn of_input(input: &InputInfo, value: i32) -> Self {
+        match input.kind {
+            InputKind::Member => Self::Bool(value != 0),
+            InputKind::Choice(_) => Self::String(input.format(value).into()),
+            InputKind::Number | InputKind::Distinct => Self::Int(value.into()),
+        }
+    }
+
     pub(crate) const fn as_int(&self) -> Option<i64> {
         if let Self::Int(value) = self { Some(*value) } else { None }
+    }
+
+    pub(crate) fn as_node(&self) -> Option<NodeId> {
+        u16::try_from(self.as_int()?).ok().filter(|index| *index < NODES_MAX).map(NodeId::new)
     }
 
     pub(crate) fn as_str(&self) -> Option<&str> {

@@ -1,28 +1,22 @@
-//! Builds the views of nodes and messages. Fields are recognized by their conventional names.
+//! Builds the views of values and messages. Fields are recognized by their conventional names.
 
 use quorate_core::{
-    Cell, CellEquality, CellRow, CompactSort, DeliveredContent, ENTRIES_SHOWN_MAX, Field, Holding,
-    HoldingVisitor, Key, Language, MessageView, Meter, NodeId, NodeView, PooledString, Position,
-    Summary, Text, Value as Shown, majority, phrase, text,
+    ENTRIES_SHOWN_MAX, Field, Language, MessageView, NodeId, PooledString, Text, Value as Shown,
+    phrase, text,
 };
 
 use crate::definition::Definition;
 use crate::diagnostic::sanitize_line;
 use crate::limits::NODES_MAX;
-use crate::message::TYPE_FIELD;
-use crate::metadata::DEFAULT_ROLE;
+use crate::names::TYPE_FIELD;
 use crate::narration::fill;
-use crate::node::{DISK_FIELD, RhaiNode};
-use crate::request;
 use crate::value::Value;
 
 /// Field names for a term or a similar counter, in order of preference.
-const EPOCH_FIELDS: &[&str] = &["term", "current_term", "ballot", "epoch", "view", "round"];
-/// Field names for the status label of a node that has no epoch.
-const HEADLINE_FIELDS: &[&str] = &["clock", "value"];
-const COMMIT_FIELDS: &[&str] = &["commit_index", "commit"];
+pub(crate) const EPOCH_FIELDS: &[&str] =
+    &["term", "current_term", "ballot", "epoch", "view", "round"];
 /// Field names for the content of a log entry.
-const CONTENT_FIELDS: &[&str] = &["request", "command", "value"];
+pub(crate) const CONTENT_FIELDS: &[&str] = &["request", "command", "value"];
 /// Field names for the list of nodes that count toward a quorum.
 pub(crate) const QUORUM_FIELDS: &[&str] = &["votes", "promises", "acks"];
 /// Field names whose integer values are displayed as node IDs.
@@ -40,8 +34,7 @@ pub(crate) const NODE_FIELDS: &[&str] = &[
     "voted_for",
 ];
 
-const HEADLINE_CHARACTERS_MAX: usize = 18;
-const LABEL_CHARACTERS_MAX: usize = 32;
+pub(crate) const LABEL_CHARACTERS_MAX: usize = 32;
 const FIELD_CHARACTERS_MAX: usize = 300;
 
 /// Wraps a script's string in a [`Text`].
@@ -49,12 +42,12 @@ pub(crate) fn text(string: PooledString) -> Text {
     text!("{text}", text = string)
 }
 
-fn short_text(string: &str, characters_max: usize) -> Text {
+pub(crate) fn short_text(string: &str, characters_max: usize) -> Text {
     text(PooledString::new(&sanitize_line(string, characters_max)))
 }
 
 /// Like [`short_text`], for a string that depends on the script's labels.
-fn labeled_text(
+pub(crate) fn labeled_text(
     definition: &Definition,
     characters_max: usize,
     string: &dyn Fn(Language) -> String,
@@ -65,199 +58,13 @@ fn labeled_text(
     text(PooledString::localized(|language| sanitize_line(&string(language), characters_max)))
 }
 
-/// Formats a state field, optionally after its name.
-fn field_text(
-    definition: &Definition,
-    (name, value): (&str, &Value),
-    is_named: bool,
-    characters_max: usize,
-) -> Text {
-    let binding = |(key, value): &(_, Value)| format!("{key} = {value}");
-    let brief = match value {
-        Value::Map(_) if value.entries().is_empty() => "empty".to_owned(),
-        Value::Map(_) => value.entries().iter().map(binding).collect::<Vec<_>>().join(", "),
-        _ => format_brief(name, value),
-    };
-    labeled_text(definition, characters_max, &|language| {
-        let [name, brief] = [name, &brief].map(|word| {
-            definition.declarations.label_text(word).map_or(word, |it| it.get(language))
-        });
-        if is_named { format!("{name} {brief}") } else { brief.to_owned() }
-    })
-}
-
 /// Returns the first field in `names` whose value is present and is not `()`.
-fn first_present_field<'a, 'n>(
+pub(crate) fn first_present_field<'a, 'n>(
     names: &[&'n str],
     lookup: impl Fn(&str) -> Option<&'a Value>,
 ) -> Option<(&'n str, &'a Value)> {
     let mut found = names.iter().filter_map(|name| Some((*name, lookup(name)?)));
     found.find(|(_, value)| !matches!(value, Value::Unit))
-}
-
-fn as_count(field: Option<(&str, &Value)>) -> Option<u64> {
-    field?.1.as_int()?.try_into().ok()
-}
-
-pub(crate) fn summary(node: &RhaiNode) -> Summary {
-    let role = node.lookup("role").and_then(Value::as_str);
-    Summary {
-        role: role.map_or(&DEFAULT_ROLE, |role| node.definition.vocabulary.role(role)),
-        epoch: as_count(first_present_field(EPOCH_FIELDS, |name| node.lookup(name))).unwrap_or(0),
-    }
-}
-
-/// Returns `(name, value, is_durable)` for each state field.
-pub(crate) fn state_fields(node: &RhaiNode) -> impl Iterator<Item = (&str, &Value, bool)> {
-    let volatile = node.state().entries().iter().filter(|(name, _)| name != DISK_FIELD);
-    let durable = node.disk().entries().iter().map(|(name, value)| (name.as_str(), value, true));
-    volatile.map(|(name, value)| (name.as_str(), value, false)).chain(durable)
-}
-
-pub(crate) fn node(node: &RhaiNode) -> NodeView {
-    let (definition, lookup) = (node.definition, |name: &str| node.lookup(name));
-    let show = &definition.declarations.show;
-    let (field, is_named) = match (&show.headline, first_present_field(EPOCH_FIELDS, lookup)) {
-        (Some(name), _) => (first_present_field(&[name], lookup), false),
-        // A Paxos node that has not proposed anything is only an acceptor.
-        (None, Some(("ballot", Value::Int(0)))) if let Some(promised) = lookup("promised") => {
-            (Some(("promised", promised)), true)
-        }
-        (None, Some((name, value))) => (Some((name.trim_start_matches("current_"), value)), true),
-        (None, None) => (first_present_field(HEADLINE_FIELDS, lookup), false),
-    };
-    let headline = field.map(|it| field_text(definition, it, is_named, HEADLINE_CHARACTERS_MAX));
-    let headline = headline.unwrap_or_else(|| short_text("", 0));
-    let mut view = NodeView::new(summary(node), headline);
-    let badge = show.badge.as_ref().and_then(|name| first_present_field(&[name], lookup));
-    view.badge = badge.map(|it| field_text(definition, it, true, LABEL_CHARACTERS_MAX));
-    view.fields = fields(definition, state_fields(node));
-    view.cell_rows = cell_rows(node);
-    view.meter = quorum_meter(node, &view);
-    view.store = store(node, headline);
-    view
-}
-
-/// The recent entries of the node's log, and its recent deliveries.
-fn cell_rows(node: &RhaiNode) -> Vec<CellRow> {
-    let mut rows = Vec::new();
-    let log_field = node.definition.declarations.show.log.as_deref().unwrap_or("log");
-    if let Some(log @ Value::Array(_)) = node.lookup(log_field) {
-        rows.push(log_row(node, log));
-    }
-    if !node.delivered.is_empty() {
-        rows.push(delivered_row(node));
-    }
-    rows
-}
-
-/// A script cannot state what a node holds, so it holds the requests that its rows show.
-pub(crate) fn visit_holdings(node: &RhaiNode, visit: &mut HoldingVisitor<'_>) {
-    for cell in cell_rows(node).iter().flat_map(|row| &row.cells) {
-        if let Shown::Operation(operation) = cell.value {
-            visit(operation, Holding::committed_if(cell.committed));
-        }
-    }
-}
-
-/// Returns the application's data: the map `store`, or else a status label that the script chose.
-fn store(node: &RhaiNode, headline: Text) -> Option<Vec<Shown>> {
-    let Some(store) = node.lookup("store") else {
-        return node
-            .definition
-            .declarations
-            .show
-            .headline
-            .as_ref()
-            .map(|_| vec![Shown::Text(headline)]);
-    };
-    let entries = store.entries().iter().take(ENTRIES_SHOWN_MAX);
-    let bindings = entries.filter_map(|(key, value)| Key::new(key.as_str()).zip(value.as_int()));
-    Some(bindings.map(|(key, value)| Shown::Binding(key, value)).collect())
-}
-
-/// Returns the node's progress toward a majority. Followers and leaders are skipped, because their
-/// vote lists are often stale.
-fn quorum_meter(node: &RhaiNode, view: &NodeView) -> Option<Meter> {
-    let (name, value) = first_present_field(QUORUM_FIELDS, |name| node.lookup(name))?;
-    let counted = as_nodes(value).filter(|nodes| !nodes.is_empty())?;
-    let is_outdated = matches!(view.role.id, "follower" | "leader");
-    let label = node.definition.vocabulary.label(name).filter(|_| !is_outdated)?;
-    Some(Meter::new(label.text(), counted, majority(node.node_count)).quorum_for(&[]))
-}
-
-fn log_row(node: &RhaiNode, log: &Value) -> CellRow {
-    let committed =
-        as_count(first_present_field(COMMIT_FIELDS, |name| node.lookup(name))).unwrap_or(u64::MAX);
-    let cell = |index: u64, entry: &Value| {
-        let epoch =
-            as_count(first_present_field(EPOCH_FIELDS, |name| entry.get(name))).unwrap_or(0);
-        let content = CONTENT_FIELDS.iter().find_map(|name| entry.get(name)).unwrap_or(entry);
-        // If the entry has no term, the cell shows the request instead. The whole request does not
-        // fit, so show only its argument.
-        let label = match content {
-            Value::Request(request) if epoch == 0 => Some(request::operand(request).into()),
-            _ => None,
-        };
-        let value = match content {
-            Value::Unit => Shown::Phrase(phrase!("no-op")),
-            content => to_view_value("", content),
-        };
-        let cell = Cell::new(Position::Number(index), epoch, value);
-        Cell { committed: index <= committed, label, ..cell }
-    };
-    let hidden_count = log.elements().len().saturating_sub(ENTRIES_SHOWN_MAX);
-    let entries = (1..).zip(log.elements()).skip(hidden_count);
-    cell_row(
-        phrase!("Log"),
-        hidden_count,
-        entries.map(|(index, entry)| cell(index, entry)).collect(),
-    )
-}
-
-fn delivered_row(node: &RhaiNode) -> CellRow {
-    let length = node.delivered.len();
-    let hidden_count = length.saturating_sub(ENTRIES_SHOWN_MAX);
-    let cell = |(index, (slot, delivered)): (u64, &(u64, DeliveredContent))| {
-        let (value, label) = match delivered {
-            DeliveredContent::Command(it) => {
-                (Shown::Operation(it.operation), Some(request::operand(it)))
-            }
-            _ => match request::delivered_integer(delivered) {
-                Some(integer) => (Shown::Number(integer), None),
-                None => (Shown::Phrase(phrase!("no-op")), None),
-            },
-        };
-        let position = Position::Number(if *slot > 0 { *slot } else { index });
-        Cell { label: label.map(Into::into), ..Cell::new(position, 0, value) }
-    };
-    let recent = || node.delivered.range(hidden_count, length);
-    let mut cells: Vec<Cell> = (hidden_count as u64 + 1..).zip(recent()).map(cell).collect();
-    // A node may deliver a slot again after a restart.
-    cells.compact_sort_by_key(|cell| cell.position);
-    cells.dedup_by_key(|cell| cell.position);
-    let has_slots = recent().all(|(slot, _)| *slot > 0);
-    let equality = if has_slots { CellEquality::Value } else { CellEquality::Always };
-    CellRow {
-        equality,
-        ..cell_row(phrase!("Delivered"), if has_slots { 0 } else { hidden_count }, cells)
-    }
-}
-
-fn cell_row(
-    title: &'static quorate_core::Phrase<0>,
-    hidden_count: usize,
-    cells: Vec<Cell>,
-) -> CellRow {
-    CellRow {
-        title,
-        position: phrase!("index"),
-        epoch: cells.iter().any(|cell| cell.epoch > 0).then_some(phrase!("term")),
-        value: phrase!("value"),
-        equality: CellEquality::EpochAndValue,
-        base: (hidden_count > 0).then_some(Position::Number(hidden_count as u64)),
-        cells,
-    }
 }
 
 pub(crate) fn message(definition: &Definition, message: &Value) -> MessageView {
@@ -288,7 +95,7 @@ pub(crate) fn message(definition: &Definition, message: &Value) -> MessageView {
     }
 }
 
-fn fields<'a>(
+pub(crate) fn fields<'a>(
     definition: &Definition,
     entries: impl Iterator<Item = (&'a str, &'a Value, bool)>,
 ) -> Vec<Field> {
@@ -307,8 +114,8 @@ fn fields<'a>(
     entries.take(ENTRIES_SHOWN_MAX).map(field).collect()
 }
 
-fn to_view_value(name: &str, value: &Value) -> Shown {
-    if let Some(node) = as_node(value).filter(|_| NODE_FIELDS.contains(&name)) {
+pub(crate) fn to_view_value(name: &str, value: &Value) -> Shown {
+    if let Some(node) = value.as_node().filter(|_| NODE_FIELDS.contains(&name)) {
         return Shown::Node(node);
     }
     if let Some(nodes) = QUORUM_FIELDS.contains(&name).then(|| as_nodes(value)).flatten() {
@@ -325,8 +132,8 @@ fn to_view_value(name: &str, value: &Value) -> Shown {
 }
 
 /// Formats a value for a label, without quotes or request IDs.
-fn format_brief(name: &str, value: &Value) -> String {
-    match (value, as_node(value)) {
+pub(crate) fn format_brief(name: &str, value: &Value) -> String {
+    match (value, value.as_node()) {
         (_, Some(node)) if NODE_FIELDS.contains(&name) => node.to_string(),
         (Value::String(string), _) => string.to_string(),
         (Value::Request(request), _) => request.operation.to_string(),
@@ -338,11 +145,7 @@ fn format_labeled(name: &str, value: &Value) -> String {
     format!("{name} {}", format_brief(name, value))
 }
 
-pub(crate) fn as_node(value: &Value) -> Option<NodeId> {
-    u16::try_from(value.as_int()?).ok().filter(|index| *index < NODES_MAX).map(NodeId::new)
-}
-
-fn as_nodes(value: &Value) -> Option<Vec<NodeId>> {
+pub(crate) fn as_nodes(value: &Value) -> Option<Vec<NodeId>> {
     let is_list = matches!(value, Value::Array(_)) && value.elements().len() <= NODES_MAX.into();
-    is_list.then(|| value.elements().iter().map(as_node).collect())?
+    is_list.then(|| value.elements().iter().map(Value::as_node).collect())?
 }

@@ -7,8 +7,8 @@ use quorate_core::Tone;
 use super::{SETTING_MAX, choice, integer, is_id, list, name, text};
 use crate::diagnostic::{Localized, localized, sanitize_line};
 use crate::limits::{KINDS_MAX, LABELS_MAX, NAME_BYTES_MAX, NODES_MAX, TEXT_CHARACTERS_MAX};
+use crate::rules::RULES;
 use crate::value::Value;
-use crate::{node, prompt};
 
 pub(crate) const COLORS: &[(&str, Tone)] = &[
     ("blue", Tone::Leader),
@@ -143,7 +143,7 @@ pub(super) fn rules(value: &Value) -> Result<Named<Localized>, Localized> {
         if !is_valid {
             return Err(localized!("must be an uppercase name such as SENDS_MARKER"));
         }
-        if node::RULES.iter().chain(prompt::RULES).any(|rule| rule.id == id) {
+        if RULES.iter().any(|rule| rule.id == id) {
             return Err(localized!("is the name of a built-in rule"));
         }
         sentence(narration)

@@ -4,11 +4,12 @@ use quorate_core::diagrams::{DiagramSource, Look, Tile, chip};
 use quorate_core::time::MILLISECOND;
 use quorate_core::{CompactSort, Language, NodeId, Tick, Tone};
 
-use super::{Inputs, Parsed};
+use super::Parsed;
 use crate::declarations::teaching::{COLORS, array, check_keys, field, flag, is_record, optional};
 use crate::declarations::{choice, integer};
 use crate::definition::Definition;
 use crate::diagnostic::{localized, sanitize_line};
+use crate::diagram_inputs::Inputs;
 use crate::limits::{DIAGRAM_ELEMENTS_MAX, NAME_BYTES_MAX, TEXT_CHARACTERS_MAX};
 use crate::narration::display;
 use crate::value::Value;

@@ -4,34 +4,30 @@
 //! operations are not added to their work, so it cannot affect a run.
 
 mod element;
-mod inputs;
 mod plot;
 mod tables;
 mod traffic;
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use quorate_core::diagrams::{DiagramSource, Look, Panel, PanelContent};
 use quorate_core::staging::CLUSTER_PANEL;
-use quorate_core::{Process, Tone, tr};
+use quorate_core::{Tone, tr};
 use rhai::{Dynamic, Map};
-
-pub(crate) use inputs::{EVENT_KEYS, Inputs};
 
 use self::element::Element;
 use crate::declarations::choice;
 use crate::declarations::teaching::{array, check_keys, field};
-use crate::definition::{Definition, Programs};
+use crate::definition::Definition;
 use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::diagram_inputs::{DrawnNode, Inputs, nodes_argument};
 use crate::limits::{DIAGRAM_OPERATIONS_MAX, PANELS_MAX};
-use crate::node::{RhaiNode, VALUES_PER_WORK};
-use crate::program::Call;
+use crate::names::DIAGRAMS_FUNCTION;
+use crate::program::{Call, VALUES_PER_WORK};
+use crate::program_cache::{CachedResult, Programs};
 use crate::sandbox::{Caller, ClusterInfo};
-use crate::syntax::{Kind, Outline};
 use crate::value::Value;
 
-pub(crate) const FUNCTION: &str = "diagrams";
 const PANEL_KEYS: &str = "kind, id, title, note, footnote, verdict, legend";
 
 type Parsed<T> = Result<T, Localized>;
@@ -50,56 +46,15 @@ const KINDS: &[(&str, (&str, ReadFigure))] = &[
     ("steps", ("steps", tables::steps)),
 ];
 
-/// The lines to report if the result is invalid. Values do not remember where they were created.
-pub(crate) struct DiagramLines {
-    function: u32,
-    /// Each string literal that follows `id:`, with its line.
-    ids: Vec<(String, u32)>,
-}
-
-impl DiagramLines {
-    /// Returns `None` unless the code defines `diagrams(nodes)`.
-    pub(crate) fn find(outline: &Outline) -> Option<Self> {
-        let mut functions = outline.functions.iter();
-        let function = functions.find(|it| it.name.text == FUNCTION && it.parameters.len() == 1)?;
-        let ids = outline.lexemes.windows(3).filter(|it| {
-            it[0].text == "id" && it[1].token_text() == ":" && it[2].kind == Kind::String
-        });
-        let ids = ids.map(|it| (it[2].text.clone(), it[2].line)).collect();
-        Some(Self { function: function.name.line, ids })
-    }
-
-    fn of(&self, panel: &str) -> u32 {
-        self.ids.iter().find(|it| it.0 == panel).map_or(self.function, |it| it.1)
-    }
-}
-
-/// The latest results of `diagrams`, and the error for [`diagram_error`]. Most frames show no new
-/// event, so they can reuse a result.
-#[derive(Default)]
-pub(crate) struct ResultCache(RefCell<Vec<CachedResult>>, RefCell<Option<Diagnostic>>);
-
-/// The first error in the latest drawing of a node's script.
-#[must_use]
-pub fn diagram_error(process: &Process) -> Option<Diagnostic> {
-    RhaiNode::of(process)?.definition.programs().diagrams.1.borrow().clone()
-}
-
 /// Enough for two runs side by side, each drawn in two places.
 const CACHED_RESULTS_MAX: usize = 4;
-
-struct CachedResult {
-    digest: u64,
-    /// The times, if the result depends on them.
-    times: Option<(i64, Vec<i64>)>,
-    result: Result<Value, Diagnostic>,
-}
 
 /// Returns the script's panels, or `None` if it draws none.
 pub(crate) fn panels(
     definition: &'static Definition,
     programs: &Programs,
     run: &DiagramSource<'_>,
+    nodes: &[DrawnNode<'_>],
 ) -> Option<Vec<Panel>> {
     let lines = definition.declarations.diagrams.as_ref()?;
     // Scripts may assume that `on_start` has run. A node can also be down from the start.
@@ -108,10 +63,10 @@ pub(crate) fn panels(
         return None;
     }
     // The inputs include the times, which count as read only if the script asks for them.
-    let (inputs, expiry) = run.time.isolate(|| Rc::new(Inputs::new(run)));
-    programs.diagrams.1.take();
+    let (inputs, expiry) = run.time.isolate(|| Rc::new(Inputs::new(run, nodes)));
+    programs.diagrams.error.take();
     let error_panel = |id: &str, error: &Diagnostic| {
-        programs.diagrams.1.borrow_mut().get_or_insert_with(|| error.clone());
+        programs.diagrams.error.borrow_mut().get_or_insert_with(|| error.clone());
         Panel::new(
             id,
             tr!(run, "Diagram error").to_owned(),
@@ -119,7 +74,7 @@ pub(crate) fn panels(
         )
         .verdict(Tone::Rejection, error.render(run.language))
     };
-    let result = evaluate(definition, programs, run, &inputs, lines.function);
+    let result = evaluate(definition, programs, run, nodes, &inputs, lines.function);
     if inputs.has_read_time.get() {
         run.time.expire_at(expiry);
     }
@@ -149,11 +104,12 @@ fn evaluate(
     definition: &'static Definition,
     programs: &Programs,
     run: &DiagramSource<'_>,
+    nodes: &[DrawnNode<'_>],
     inputs: &Rc<Inputs>,
     line: u32,
 ) -> Result<Value, Diagnostic> {
-    let digest = inputs.digest(run);
-    let mut cache = programs.diagrams.0.borrow_mut();
+    let digest = inputs.digest(run, nodes);
+    let mut cache = programs.diagrams.results.borrow_mut();
     let is_current = |it: &&CachedResult| {
         it.digest == digest && it.times.as_ref().is_none_or(|times| *times == inputs.times)
     };
@@ -161,9 +117,9 @@ fn evaluate(
         inputs.has_read_time.set(cached.times.is_some());
         return cached.result.clone();
     }
-    let (nodes, size) = inputs::nodes(run);
+    let (nodes, size) = nodes_argument(nodes);
     let call = Call {
-        function: FUNCTION,
+        function: DIAGRAMS_FUNCTION,
         this: &mut Dynamic::from_map(Map::new()),
         arguments: vec![nodes],
         size,

@@ -8,12 +8,12 @@ use quorate_core::{CompactSort, NodeId, Tick, Tone};
 
 use super::Parsed;
 use super::element::{Element, number, time};
-use super::inputs::payload;
 use crate::declarations::teaching::{field, optional};
 use crate::declarations::{choice, integer};
 use crate::diagnostic::localized;
+use crate::diagram_inputs::payload;
 use crate::limits::RECORD_ENTRIES_MAX;
-use crate::message::TYPE_FIELD;
+use crate::names::TYPE_FIELD;
 use crate::value::Value;
 
 /// The number of messages, and of events, that lanes show by default.

@@ -8,9 +8,10 @@
 use quorate_core::{Digest, PropertyKind, StableHash, Text, text};
 use rhai::{Dynamic, Map};
 
-use super::call::{Account, Evaluator, Event, Inputs, Verdict};
+use super::call::{Account, Evaluator, Event, Verdict};
+use super::inputs::Inputs;
 use super::nodes::NodesArgument;
-use super::plan::{EventType, PropertyFunction};
+use crate::plan::{EventType, PropertyFunction};
 use crate::program::{Call, Program};
 use crate::sandbox::{Opaque, OpaqueEvent};
 use crate::value::{Size, State, Value};

@@ -1,22 +1,18 @@
 //! Calls a property function within its limits, and interprets the result.
 
-use std::cell::Cell;
-
-use quorate_core::{AnyCluster, NodeId, PropertyKind, PropertyReport, Text, text};
+use quorate_core::{NodeId, PropertyKind, PropertyReport, Text, text};
 use rhai::Dynamic;
 
-use super::clients::ClientLog;
-use super::deliveries::DeliveryLog;
+use super::inputs::Inputs;
 use super::nodes::{Fields, NodesArgument};
-use super::plan::{EventType, PropertyFunction};
 use super::violation;
-use crate::definition::{Definition, Programs};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::limits::{
     EVENT_PROPERTY_OPERATIONS_MAX, PROPERTY_OPERATIONS_MAX, PROPERTY_OPERATIONS_PER_SECOND_MAX,
 };
-use crate::node::{RhaiNode, VALUES_PER_WORK, WORK_PER_CALL};
-use crate::program::Call;
+use crate::node::RhaiNode;
+use crate::plan::{EventType, PropertyFunction};
+use crate::program::{Call, VALUES_PER_WORK, WORK_PER_CALL};
 use crate::sandbox::{Caller, ClusterInfo, NotApplicable};
 use crate::usage::RateCounter;
 use crate::value::{Size, State, Value};
@@ -24,18 +20,6 @@ use crate::{topic, view};
 
 /// A call that spends more operations than this on copies is copying large values, such as logs.
 const ORDINARY_COPY_OPERATIONS: u64 = 1_000;
-
-/// The data available to a property function.
-pub(super) struct Inputs<'a> {
-    pub(super) definition: &'static Definition,
-    pub(super) programs: &'a Programs,
-    pub(super) cluster: AnyCluster<'a>,
-    pub(super) deliveries: &'a DeliveryLog,
-    pub(super) clients: &'a ClientLog,
-    /// The total number of operations spent on checking the current handler call and its effects,
-    /// for each [`Account`].
-    pub(super) operations: &'a [Cell<u64>; 2],
-}
 
 /// The budget that a call draws on.
 #[derive(Clone, Copy)]

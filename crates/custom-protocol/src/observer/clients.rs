@@ -1,11 +1,11 @@
 //! The built-in checks on client requests and replies.
 
 use quorate_core::{
-    Argument, Command, DeliveredContent, Digest, Finding, NodeId, OperationResult, PooledString,
-    RequestId, Service, SharedVec, StableHash, Text, text,
+    Command, DeliveredContent, Digest, Finding, NodeId, OperationResult, RequestId, Service,
+    SharedVec, StableHash, Text, text,
 };
 
-use super::store::StoreChecker;
+use super::store::{StoreChecker, format_result};
 use crate::declarations::Check;
 use crate::definition::Definition;
 use crate::request;
@@ -130,10 +130,4 @@ impl ClientLog {
         (!is_proposed)
             .then(|| text!("{node} delivered {value}, which no client proposed", value = integer))
     }
-}
-
-/// Formats a result in Rhai syntax.
-pub(super) fn format_result(result: OperationResult) -> Argument {
-    let text = crate::value::format_dynamic(&request::result_to_dynamic(result));
-    PooledString::new(&text.unwrap_or_default()).into()
 }

@@ -4,26 +4,10 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{AnyCluster, AnyObservation, Effect, NodeId, Outcome};
 use rhai::{Array, Dynamic, Map};
 
-use super::plan::{PropertyPlan, ReadSet};
 use crate::message::RhaiMessage;
 use crate::node::RhaiNode;
+use crate::plan::{MESSAGES, RESPONSES, ReadSet, TIMERS};
 use crate::value::Size;
-
-const MESSAGES: &str = "messages_sent";
-const TIMERS: &str = "timers_changed";
-const RESPONSES: &str = "responses_sent";
-
-fn mentions(reads: &ReadSet, field: &str) -> bool {
-    reads.names.binary_search_by(|name| name.as_str().cmp(field)).is_ok()
-}
-
-impl PropertyPlan {
-    /// True if the nodes must keep the effects of their last handler call.
-    pub(crate) fn needs_effects(&self) -> bool {
-        let mut functions = self.functions.iter().filter(|it| it.events.is_some());
-        functions.any(|it| [MESSAGES, TIMERS, RESPONSES].iter().any(|f| mentions(&it.reads, f)))
-    }
-}
 
 /// Adds the fields that a property function mentions to the event of a handler call.
 pub(super) fn add_to(
@@ -36,13 +20,13 @@ pub(super) fn add_to(
         && let Some(node) = RhaiNode::in_cluster(cluster, id)
         && let Ok(mut fields) = event.as_map_mut()
     {
-        if mentions(reads, MESSAGES) {
+        if reads.mentions(MESSAGES) {
             fields.insert(MESSAGES.into(), messages(id, node, &mut size).into());
         }
-        if mentions(reads, TIMERS) {
+        if reads.mentions(TIMERS) {
             fields.insert(TIMERS.into(), timers(node).into());
         }
-        if mentions(reads, RESPONSES) {
+        if reads.mentions(RESPONSES) {
             fields.insert(RESPONSES.into(), responses(node).into());
         }
     }

@@ -6,10 +6,11 @@
 use quorate_core::{Digest, PropertyKind, PropertyReport, StableHash, Text, text};
 
 use super::audit::Audit;
-use super::call::{Account, Evaluator, Event, Inputs, Verdict};
+use super::call::{Account, Evaluator, Event, Verdict};
 use super::hidden_fields::HiddenFieldAudit;
+use super::inputs::Inputs;
 use super::nodes::{Fields, NodesArgument};
-use super::plan::{PropertyFunction, ReadSet};
+use crate::plan::{PropertyFunction, ReadSet};
 use crate::value::State;
 
 /// The state of one property function in a run.

@@ -5,9 +5,10 @@
 
 use quorate_core::{Digest, StableHash, Text, text};
 
-use super::call::{Account, Evaluator, Event, Inputs, Verdict};
+use super::call::{Account, Evaluator, Event, Verdict};
+use super::inputs::Inputs;
 use super::nodes::{self, Fields, NodesArgument};
-use super::plan::PropertyFunction;
+use crate::plan::PropertyFunction;
 use crate::value::{State, Value};
 
 /// The calls of one invariant with the nodes' own fields.

@@ -4,14 +4,12 @@ mod audit;
 mod call;
 mod clients;
 mod deliveries;
-mod doubts;
+mod distrust;
 mod effects;
-mod event_uses;
 mod functions;
 mod hidden_fields;
+mod inputs;
 mod nodes;
-mod plan;
-mod skipped;
 mod store;
 mod violation;
 
@@ -25,18 +23,17 @@ use quorate_core::{
 };
 use rhai::{Dynamic, Map};
 
-pub(crate) use plan::PropertyPlan;
-pub(crate) use skipped::SkippedInput;
-
-use self::call::{Event, Inputs};
+use self::call::Event;
 use self::clients::ClientLog;
 use self::deliveries::DeliveryLog;
 use self::functions::FunctionState;
-use self::plan::EventType;
+use self::inputs::Inputs;
 use crate::declarations::Check;
-use crate::definition::{Definition, Programs};
+use crate::definition::Definition;
 use crate::message::RhaiMessage;
 use crate::node::{LastInput, RhaiNode};
+use crate::plan::EventType;
+use crate::program_cache::Programs;
 use crate::value::Size;
 use crate::{request, topic};
 
@@ -48,7 +45,7 @@ pub(crate) struct Observer {
     programs: Rc<Programs>,
     deliveries: DeliveryLog,
     clients: ClientLog,
-    /// The state of each function in [`PropertyPlan::functions`].
+    /// The state of each function in the [plan](crate::plan::PropertyPlan::functions).
     functions: Vec<FunctionState>,
     /// See [`AnyMonitor::operation_count`].
     work: u64,
@@ -342,7 +339,7 @@ impl AnyMonitor for Observer {
         visit: &mut HoldingVisitor<'_>,
     ) {
         if let Some(node) = RhaiNode::in_cluster(cluster, node) {
-            crate::view::visit_holdings(node, visit);
+            crate::node::view::visit_holdings(node, visit);
         }
     }
 

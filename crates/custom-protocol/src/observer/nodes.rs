@@ -8,9 +8,10 @@ use std::cell::Cell;
 use quorate_core::{AnyCluster, CompactSort, Digest, NodeId, Process, StableHash, Status};
 use rhai::{Array, Dynamic, Identifier};
 
-use super::call::Inputs;
-use super::plan::{PropertyFunction, ReadSet};
-use crate::node::{DISK_FIELD, RhaiNode};
+use super::inputs::Inputs;
+use crate::names::DISK_FIELD;
+use crate::node::RhaiNode;
+use crate::plan::{PropertyFunction, ReadSet};
 use crate::request::delivered_to_dynamic;
 use crate::value::{Size, Value};
 

@@ -6,13 +6,13 @@
 use std::collections::BTreeMap;
 
 use quorate_core::{
-    Command, DeliveredContent, Digest, Finding, NodeId, Operation, OperationResult, RequestId,
-    Service, Text, text,
+    Argument, Command, DeliveredContent, Digest, Finding, NodeId, Operation, OperationResult,
+    PooledString, RequestId, Service, Text, text,
 };
 use quorate_history_checker::{OnlineChecker, ServiceModel, Verdict};
 
-use super::clients::format_result;
 use super::deliveries::describe;
+use crate::request;
 
 /// This many search steps count as one interpreter operation.
 const STEPS_PER_WORK: u64 = 4;
@@ -180,4 +180,10 @@ fn finding(verdict: Verdict, violation: impl FnOnce() -> Text) -> Option<Finding
              history and pass it to `quorate check`"
         ))),
     }
+}
+
+/// Formats a result in Rhai syntax.
+pub(super) fn format_result(result: OperationResult) -> Argument {
+    let text = crate::value::format_dynamic(&request::result_to_dynamic(result));
+    PooledString::new(&text.unwrap_or_default()).into()
 }

@@ -14,7 +14,7 @@ use super::Context;
 use super::builtins::define;
 use crate::definition::Definition;
 use crate::diagnostic::{Localized, localized, sanitize_line};
-use crate::diagram::Inputs;
+use crate::diagram_inputs::Inputs;
 use crate::limits::{
     HANDLER_CHOICES_MAX, HANDLER_EFFECTS_MAX, HANDLER_PRINTS_MAX, TEXT_CHARACTERS_MAX,
     VALUES_PER_MESSAGE,
@@ -23,40 +23,6 @@ use crate::message::RhaiMessage;
 use crate::narration::Firing;
 use crate::prompt::{self, Question};
 use crate::request;
-
-/// The names of the API's functions and handlers.
-pub const API_FUNCTIONS: &[&str] = &[
-    "on_start",
-    "on_message",
-    "on_timer",
-    "on_request",
-    "on_disconnect",
-    "me",
-    "node_count",
-    "peers",
-    "majority",
-    "name",
-    "now",
-    "setting",
-    "send",
-    "broadcast",
-    "set_timer",
-    "cancel_timer",
-    "reply",
-    "redirect",
-    "reject",
-    "execute",
-    "deliver",
-    "decide",
-    "random",
-    "pick",
-    "print",
-    "assert",
-    "filled",
-    "common_prefix",
-    "requests",
-    "replies",
-];
 
 /// The maximum timer duration, in milliseconds.
 const TIMER_MAX: i64 = (3_600 * SECOND / MILLISECOND) as i64;

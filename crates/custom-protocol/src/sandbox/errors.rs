@@ -3,13 +3,13 @@
 use quorate_core::{Language, tr};
 use rhai::{AST, EvalAltResult, LexError, ParseError, ParseErrorType};
 
-use super::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
-use crate::advice::{
+use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::limits::CALL_DEPTH_MAX;
+use crate::names::{API_FUNCTIONS, OPTIONAL_FUNCTIONS};
+use crate::syntax::advice::{
     habit, instead_of, is_misspelling, lookalike, needs_call, syntax_habit, undefined_variable,
     working_call,
 };
-use crate::diagnostic::{Diagnostic, Localized, localized};
-use crate::limits::CALL_DEPTH_MAX;
 use crate::syntax::{Kind, Lexeme, line_and_column, open_bracket, token_text_at, unclosed_brace};
 use crate::value::{format_dynamic, too_large};
 

@@ -14,12 +14,10 @@ use std::rc::Rc;
 use rhai::packages::{self, Package};
 use rhai::{AST, Caches, Dynamic, Engine, EvalAltResult, EvalContext, Position, Scope};
 
-pub use api::API_FUNCTIONS;
 pub(crate) use api::{Caller, ClusterInfo, HandlerCall, Reply};
 pub(crate) use meter::Budget;
 pub(crate) use opaque::{Opaque, OpaqueEvent};
 pub(crate) use teaching::NotApplicable;
-pub use teaching::OPTIONAL_FUNCTIONS;
 
 use self::meter::Meter;
 use crate::diagnostic::{Diagnostic, Localized};

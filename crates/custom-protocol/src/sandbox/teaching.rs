@@ -3,39 +3,19 @@
 
 use std::rc::Rc;
 
-use quorate_core::PooledString;
+use quorate_core::meta::Computed;
+use quorate_core::{NodeId, PooledString};
 use rhai::{Array, Dynamic, Engine, Map};
 
 use super::builtins::define;
 use super::{Caller, ClusterInfo, Context};
 use crate::declarations::teaching::sentence;
 use crate::diagnostic::{Localized, localized};
-use crate::diagram::{EVENT_KEYS, Inputs};
+use crate::diagram_inputs::{EVENT_KEYS, Inputs};
 use crate::limits::HANDLER_RULES_MAX;
 use crate::narration::Firing;
 use crate::prompt::Question;
 use crate::value::Value;
-
-/// The names of these functions and handlers. `PROTOCOL` must enable most of them.
-pub const OPTIONAL_FUNCTIONS: &[&str] = &[
-    "bug",
-    "rule",
-    "ask",
-    "on_answer",
-    "on_command",
-    "refuse",
-    "initial",
-    "input_warning",
-    "diagrams",
-    "events",
-    "state_at",
-    "messages",
-    "true_time",
-    "local_time",
-    "selection",
-    "prompt",
-    "not_applicable",
-];
 
 /// The result of `not_applicable`, with the reason. No other value in a script has this meaning.
 #[derive(Clone, Copy)]
@@ -46,6 +26,15 @@ fn undeclared(name: &str, key: &str) -> Localized {
 }
 
 impl ClusterInfo {
+    /// A node's initial value, or `()` if a function of the script computes its default.
+    pub(crate) fn initial(&self, id: &str, node: NodeId) -> Option<Dynamic> {
+        let mut inputs = self.definition.initial_values.iter().enumerate();
+        let (index, input) = inputs.find(|(_, it)| it.id == id)?;
+        let default = if let Computed::Constant(it) = input.default { Some(it) } else { None };
+        let value = self.parameters.initial.of_node(index, input, node).or(default);
+        Some(value.map_or(Dynamic::UNIT, |value| Value::of_input(input, value).to_dynamic()))
+    }
+
     fn rule(&self, id: &str) -> Result<usize, Localized> {
         let mut rules = self.definition.declarations.rules.iter();
         rules.position(|it| it.0 == id).ok_or_else(|| undeclared(id, "rules"))

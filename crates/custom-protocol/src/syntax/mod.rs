@@ -1,5 +1,6 @@
 //! Analyzes the tokens that Rhai's lexer produces for a script.
 
+pub(crate) mod advice;
 mod braces;
 mod copies;
 mod instrument;

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use super::copies::{closing_tokens, is_dot};
 use super::{Kind, Outline, token_text_at};
 use crate::diagnostic::Diagnostic;
-use crate::node::Handler;
+use crate::names::Handler;
 
 /// The built-in methods that change their receiver and return `()`.
 const PROCEDURES: &[&str] =

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorate_core::tr;
 
 use super::{Access, Code, is_dot};
-use crate::API_FUNCTIONS;
-use crate::advice::{habit, instead_of, is_misspelling, needs_call};
 use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::names::API_FUNCTIONS;
 use crate::syntax::Kind;
+use crate::syntax::advice::{habit, instead_of, is_misspelling, needs_call};
 
 /// The fields of requests, results and Rhai's own types.
 const BUILT_IN_FIELDS: &str = "id client seq op key value expected mismatch disk len is_empty \

@@ -1,10 +1,10 @@
 //! Finds statements whose result is lost.
 
 use super::{Access, Code, MUTATORS, PROCEDURES};
-use crate::API_FUNCTIONS;
-use crate::advice::instead_of;
 use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::names::API_FUNCTIONS;
 use crate::syntax::Kind;
+use crate::syntax::advice::instead_of;
 
 /// The number of accesses to examine. Each may need a pass over the code.
 const ACCESSES_MAX: usize = 2_000;

@@ -10,7 +10,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use quorate_core::PropertyKind;
 use quorate_scenario::custom::Host;
 
-use super::plan::{EventType, PropertyFunction};
+use super::{EventType, PropertyFunction};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 
 /// The value of [`Evidence::copy_operations`] above which a run is noticeably slow.
@@ -18,35 +18,35 @@ const COPY_OPERATIONS_MAX: u64 = 5_000_000;
 
 /// The evidence against one property function.
 #[derive(Default)]
-pub(super) struct Evidence {
+pub(crate) struct Evidence {
     /// The event types that the function does not name, but that would affect it.
-    pub(super) missed_events: BTreeSet<EventType>,
+    pub(crate) missed_events: BTreeSet<EventType>,
     /// True if the search for such types exceeded a limit.
-    pub(super) has_untested_events: bool,
+    pub(crate) has_untested_events: bool,
     /// True if the function failed with whole nodes, but not with the fields that it names.
-    pub(super) has_partial_nodes: bool,
+    pub(crate) has_partial_nodes: bool,
     /// True if an invariant holds for every event type without reading anything else.
-    pub(super) dismisses_every_event: bool,
+    pub(crate) dismisses_every_event: bool,
     /// The highest cost of excessive copies in any run, in operations.
-    pub(super) copy_operations: u64,
+    pub(crate) copy_operations: u64,
     /// The built-in fields that hide a different value in a node's state, each with the line that
     /// reads it.
-    pub(super) hidden_fields: BTreeMap<&'static str, u32>,
+    pub(crate) hidden_fields: BTreeMap<&'static str, u32>,
     /// A case or list element that is not an event type.
-    pub(super) unknown_event: Option<Diagnostic>,
+    pub(crate) unknown_event: Option<Diagnostic>,
 }
 
 /// The [`Evidence`] from all runs so far.
 #[derive(Default)]
-pub(super) struct Doubts(Mutex<Evidence>);
+pub(crate) struct Doubts(Mutex<Evidence>);
 
 impl Doubts {
-    pub(super) fn evidence(&self) -> MutexGuard<'_, Evidence> {
+    pub(crate) fn evidence(&self) -> MutexGuard<'_, Evidence> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-pub(super) fn warnings(function: &PropertyFunction, host: Host) -> Vec<Diagnostic> {
+pub(crate) fn warnings(function: &PropertyFunction, host: Host) -> Vec<Diagnostic> {
     let name = &function.name;
     let evidence = function.doubts.evidence();
     let mut warnings = Vec::from_iter(evidence.unknown_event.clone());

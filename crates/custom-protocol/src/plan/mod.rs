@@ -1,24 +1,24 @@
 //! Determines a protocol's properties and the data that each one reads.
 
+mod doubts;
+pub(crate) mod event_uses;
+pub(crate) mod skipped;
+
 use std::collections::BTreeSet;
 
 use quorate_core::{Parameters, PendingTrigger, Property, PropertyKind, Tick, phrase};
 use quorate_scenario::custom::Host;
 
-use super::doubts::{self, Doubts};
-use super::event_uses::UnknownTypes;
-use super::nodes::BUILT_IN_FIELDS;
-use super::{audit, event_uses};
+use self::doubts::Doubts;
 use crate::declarations::{Check, Declarations};
 use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::leak::leak_phrase;
 use crate::limits::KINDS_MAX;
-use crate::metadata::leak_phrase;
-use crate::node::DISK_FIELD;
-use crate::program::Program;
+use crate::names::DISK_FIELD;
 use crate::syntax::{Function, Kind, Lexeme, Outline};
 
 /// The name prefixes that identify property functions.
-pub(super) const PREFIXES: [(&str, PropertyKind); 3] = [
+pub(crate) const PREFIXES: [(&str, PropertyKind); 3] = [
     ("invariant_", PropertyKind::Always),
     ("sometimes_", PropertyKind::Sometimes),
     (
@@ -26,6 +26,11 @@ pub(super) const PREFIXES: [(&str, PropertyKind); 3] = [
         PropertyKind::Eventually { pending: PendingTrigger::Explicit, within: liveness_time_limit },
     ),
 ];
+
+// The fields of an event that list what a handler did.
+pub(crate) const MESSAGES: &str = "messages_sent";
+pub(crate) const TIMERS: &str = "timers_changed";
+pub(crate) const RESPONSES: &str = "responses_sent";
 
 /// This limit keeps the total number of properties within the 64 that the model checker tracks.
 const MISNAMED_MAX: usize = 8;
@@ -37,7 +42,7 @@ fn liveness_time_limit(parameters: &Parameters, _nodes: usize) -> Tick {
 
 /// The `type` of an event that a property function receives.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum EventType {
+pub(crate) enum EventType {
     Start,
     Crash,
     Receive,
@@ -65,7 +70,7 @@ impl EventType {
         Self::Command,
     ];
 
-    pub(super) const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Start => "start",
             Self::Crash => "crash",
@@ -81,54 +86,54 @@ impl EventType {
     }
 
     /// The types that can occur. Released scripts may use the string "command" for other purposes.
-    pub(super) fn of(declarations: &Declarations) -> &'static [Self] {
+    pub(crate) fn of(declarations: &Declarations) -> &'static [Self] {
         &Self::ALL[..Self::ALL.len() - usize::from(declarations.commands.is_empty())]
     }
 }
 
 /// The data that a property function may read, as inferred from the identifiers and strings in its
 /// code.
-pub(super) struct ReadSet {
+pub(crate) struct ReadSet {
     /// The field names and string literals, in ascending order.
-    pub(super) names: Vec<String>,
+    pub(crate) names: Vec<String>,
     /// True if the function uses `disk` in any way other than reading a named field.
-    pub(super) whole_disk: bool,
+    pub(crate) whole_disk: bool,
     /// True if the function uses its first parameter.
-    pub(super) nodes: bool,
-    pub(super) delivered: bool,
+    pub(crate) nodes: bool,
+    pub(crate) delivered: bool,
     /// True if the function calls `requests` or `replies`.
-    pub(super) client_history: bool,
+    pub(crate) client_history: bool,
     /// True if the function reads a `time` field that may be an event's.
-    time: bool,
+    pub(crate) time: bool,
 }
 
 /// A property that a script defines as a function.
-pub(super) struct PropertyFunction {
-    pub(super) name: String,
+pub(crate) struct PropertyFunction {
+    pub(crate) name: String,
     /// The index among the protocol's properties.
-    pub(super) index: usize,
-    pub(super) expectation: PropertyKind,
-    pub(super) in_checker: bool,
-    pub(super) line: u32,
-    pub(super) reads: ReadSet,
+    pub(crate) index: usize,
+    pub(crate) expectation: PropertyKind,
+    pub(crate) in_checker: bool,
+    pub(crate) line: u32,
+    pub(crate) reads: ReadSet,
     /// The event types that the function subscribes to, or `None` if it has no `event` parameter.
-    pub(super) events: Option<Vec<EventType>>,
+    pub(crate) events: Option<Vec<EventType>>,
     /// False for a function of a topic or a checker, which is written for the inferred data. The
     /// next five fields are then empty.
-    pub(super) is_users: bool,
+    pub(crate) is_users: bool,
     /// The name of the second parameter, if any, for the code that a warning suggests.
-    pub(super) event_parameter: String,
-    /// The other event types that may affect the function. See [`audit`].
-    pub(super) audited_events: Vec<EventType>,
+    pub(crate) event_parameter: String,
+    /// The other event types that may affect the function. The observer audits them.
+    pub(crate) audited_events: Vec<EventType>,
     /// Those of them for which an invariant fails by their type alone.
-    pub(super) rejected_events: Vec<EventType>,
+    pub(crate) rejected_events: Vec<EventType>,
     /// True for an invariant that holds for every event type without reading anything else.
-    pub(super) dismisses_every_event: bool,
+    pub(crate) dismisses_every_event: bool,
     /// The built-in fields that the function may read from a node, each with a line number.
-    pub(super) built_in_reads: Vec<(&'static str, u32)>,
+    pub(crate) built_in_reads: Vec<(&'static str, u32)>,
     /// See [`event_uses::ambiguous_time`].
-    pub(super) ambiguous_time: Option<u32>,
-    pub(super) doubts: Doubts,
+    pub(crate) ambiguous_time: Option<u32>,
+    pub(crate) doubts: Doubts,
     id: String,
     statement: Localized,
 }
@@ -136,7 +141,7 @@ pub(super) struct PropertyFunction {
 /// A protocol's properties, in this order: `NoErrors`, the property functions in a lab's checker
 /// script, those in the user's code, the other built-in checks, and the misnamed properties.
 pub(crate) struct PropertyPlan {
-    pub(super) functions: Vec<PropertyFunction>,
+    pub(crate) functions: Vec<PropertyFunction>,
     /// The built-in checks, with their indexes.
     checks: Vec<(Check, usize)>,
     /// The functions that were meant to be properties, but lack a valid prefix. Each has a name
@@ -194,21 +199,6 @@ impl PropertyPlan {
         })
     }
 
-    /// Prepares to test at run time what was inferred from a user's code.
-    pub(crate) fn distrust(
-        &mut self,
-        declarations: &Declarations,
-        code: &Program,
-        outline: &Outline,
-    ) {
-        for function in &outline.functions {
-            let mut properties = self.functions.iter_mut().filter(|it| !it.in_checker);
-            if let Some(property) = properties.find(|it| it.name == function.name.text) {
-                property.distrust(function, code, outline, EventType::of(declarations));
-            }
-        }
-    }
-
     /// True if any function receives whole nodes or is audited.
     pub(crate) fn has_extra_work(&self) -> bool {
         self.functions.iter().any(|function| {
@@ -233,7 +223,7 @@ impl PropertyPlan {
 
     /// Lists a misnamed function as a property, so that reports can show that it was not checked.
     /// Returns its index, or `None` if it is already listed or the list is full.
-    pub(super) fn add_misnamed(&mut self, name: &Lexeme, in_checker: bool) -> Option<usize> {
+    pub(crate) fn add_misnamed(&mut self, name: &Lexeme, in_checker: bool) -> Option<usize> {
         if self.misnamed.len() == MISNAMED_MAX || self.misnamed.iter().any(|it| it.0 == name.text) {
             return None;
         }
@@ -278,11 +268,11 @@ impl PropertyPlan {
     }
 
     /// The index of a built-in check, if it is enabled.
-    pub(super) fn index(&self, check: Check) -> Option<usize> {
+    pub(crate) fn index(&self, check: Check) -> Option<usize> {
         self.checks.iter().find(|(enabled, _)| *enabled == check).map(|(_, index)| *index)
     }
 
-    pub(super) fn has_any(&self, checks: &[Check]) -> bool {
+    pub(crate) fn has_any(&self, checks: &[Check]) -> bool {
         self.checks.iter().any(|(enabled, _)| checks.contains(enabled))
     }
 
@@ -311,13 +301,19 @@ impl PropertyPlan {
         self.has_global_liveness() || self.has_any(&[Check::Progress])
     }
 
-    pub(super) fn needs_deliveries(&self) -> bool {
+    /// True if the nodes must keep the effects of their last handler call.
+    pub(crate) fn needs_effects(&self) -> bool {
+        let mut functions = self.functions.iter().filter(|it| it.events.is_some());
+        functions.any(|it| [MESSAGES, TIMERS, RESPONSES].iter().any(|f| it.reads.mentions(f)))
+    }
+
+    pub(crate) fn needs_deliveries(&self) -> bool {
         use Check::{Agreement, Convergence, Integrity, TotalOrder, Validity};
         self.has_any(&[Validity, Integrity, Agreement, TotalOrder, Convergence])
             || self.functions.iter().any(|function| function.reads.delivered)
     }
 
-    pub(super) fn needs_requests(&self) -> bool {
+    pub(crate) fn needs_requests(&self) -> bool {
         let receives_replies = |function: &PropertyFunction| {
             if function.audited_events.contains(&EventType::Reply) {
                 function.reads.names.iter().any(|name| name == "request")
@@ -330,7 +326,7 @@ impl PropertyPlan {
             || self.functions.iter().any(receives_replies)
     }
 
-    pub(super) fn needs_replies(&self) -> bool {
+    pub(crate) fn needs_replies(&self) -> bool {
         self.functions.iter().any(|function| function.reads.client_history)
     }
 }
@@ -384,57 +380,10 @@ impl PropertyFunction {
         }))
     }
 
-    fn distrust(
-        &mut self,
-        function: &Function,
-        code: &Program,
-        outline: &Outline,
-        types: &[EventType],
-    ) {
-        self.is_users = true;
-        let reachable = outline.reachable_from(function);
-        if self.reads.nodes {
-            let read = |field| Some((field, line_of_node_field(&reachable, field)?));
-            self.built_in_reads = BUILT_IN_FIELDS.into_iter().filter_map(read).collect();
-        }
-        let [nodes, event] = &function.parameters[..] else { return };
-        if !self.reads.time {
-            self.ambiguous_time = event_uses::ambiguous_time(&reachable, event, nodes);
-        }
-        for &event in types {
-            if !self.observes(event) && !audit::dismisses(self, code, event) {
-                self.audited_events.push(event);
-                if audit::rejects(self, code, event) {
-                    self.rejected_events.push(event);
-                }
-            }
-        }
-        if matches!(self.expectation, PropertyKind::Always)
-            && types.iter().all(|event| audit::dismisses(self, code, *event))
-        {
-            self.dismisses_every_event = true;
-            // An unknown type that shows in the code already has a more precise warning.
-            let unknown = UnknownTypes::find(function, outline, types);
-            self.doubts.evidence().dismisses_every_event =
-                unknown.compared.is_none() && unknown.listed.is_none();
-        }
-    }
-
     /// True if the function is called or audited after events of this type.
-    pub(super) fn observes(&self, event: EventType) -> bool {
+    pub(crate) fn observes(&self, event: EventType) -> bool {
         self.events.iter().flatten().chain(&self.audited_events).any(|other| *other == event)
     }
-}
-
-/// Returns the first line that may read this field from a node.
-fn line_of_node_field(code: &[&Lexeme], field: &str) -> Option<u32> {
-    let mut uses = code.windows(3).filter(|tokens| tokens[2].text == field);
-    let read = uses.find(|tokens| match [0, 1].map(|index| tokens[index].token_text()) {
-        ["this" | "disk" | "msg" | "request", "." | "?."] | [_, "==" | "!="] => false,
-        [_, "." | "?."] => true,
-        _ => tokens[2].kind == Kind::String,
-    });
-    read.map(|tokens| tokens[2].line)
 }
 
 fn mentioned_events(code: &[&Lexeme], all: &[EventType]) -> Vec<EventType> {
@@ -446,6 +395,10 @@ fn mentioned_events(code: &[&Lexeme], all: &[EventType]) -> Vec<EventType> {
 }
 
 impl ReadSet {
+    pub(crate) fn mentions(&self, field: &str) -> bool {
+        self.names.binary_search_by(|name| name.as_str().cmp(field)).is_ok()
+    }
+
     fn new(code: &[&Lexeme], nodes_parameter: &str) -> Self {
         let token_text = |index: usize| code.get(index).map_or("", |lexeme| lexeme.token_text());
         let is_field = |index: usize| {
@@ -526,7 +479,7 @@ fn doc_comment(source: &str, line: u32) -> Option<Localized> {
     }
 }
 
-pub(super) fn built_in(check: Check) -> Property {
+pub(crate) fn built_in(check: Check) -> Property {
     let (id, statement) = match check {
         Check::NoErrors => ("NoErrors", phrase!("No handler fails or exceeds a resource limit.")),
         Check::Validity => ("Validity", phrase!("Every delivered value was proposed by a client.")),

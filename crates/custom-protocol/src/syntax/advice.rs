@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::{Kind, Lexeme, token_text_at};
 use crate::diagnostic::{Localized, localized};
-use crate::syntax::{Kind, Lexeme, token_text_at};
-use crate::{API_FUNCTIONS, TokenKind, tokenize};
+use crate::highlight::{TokenKind, tokenize};
+use crate::names::API_FUNCTIONS;
 
 /// The number of tokens on each side of an error that a pattern can match.
 const WINDOW: usize = 30;

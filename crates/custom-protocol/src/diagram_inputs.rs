@@ -5,30 +5,41 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{DiagramSource, Fate, Transit};
 use quorate_core::time::MILLISECOND;
-use quorate_core::{CompactSort, Digest, NodeId, StableHash, Status, Tick};
+use quorate_core::{
+    CompactSort, DeliveredContent, Digest, NodeId, SharedVec, StableHash, Status, Tick,
+};
 use rhai::{Array, Dynamic, Map};
 
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{RECORD_ENTRIES_MAX, RECORD_VALUES_MAX};
-use crate::message::{RhaiMessage, TYPE_FIELD};
+use crate::message::RhaiMessage;
+use crate::names::TYPE_FIELD;
 use crate::narration::StepNote;
-use crate::node::RhaiNode;
 use crate::request::delivered_to_dynamic;
 use crate::value::{Size, Value};
 
 /// The fields that `events` adds to a step's own.
 pub(crate) const EVENT_KEYS: [&str; 5] = ["rule", "node", "time", "local_time", "number"];
 
+/// What `diagrams` can read of one node.
+pub(crate) struct DrawnNode<'a> {
+    pub(crate) state: &'a Value,
+    pub(crate) status: Status,
+    pub(crate) delivered: &'a SharedVec<(u64, DeliveredContent)>,
+    /// The subject of its open prompt.
+    pub(crate) prompt: Option<&'a Value>,
+}
+
 pub(crate) struct Inputs {
     steps: Vec<RecordedStep>,
-    pub(super) transits: Vec<Transit>,
+    pub(crate) transits: Vec<Transit>,
     /// The subject of each node's open prompt.
     prompts: Vec<Value>,
     selection: (Option<NodeId>, Option<u64>, Option<&'static str>),
     /// The true time and each node's clock, in milliseconds.
-    pub(super) times: (i64, Vec<i64>),
+    pub(crate) times: (i64, Vec<i64>),
     /// True once the script has read one of the times.
-    pub(super) has_read_time: Cell<bool>,
+    pub(crate) has_read_time: Cell<bool>,
 }
 
 struct RecordedStep {
@@ -53,7 +64,7 @@ fn extended<'a>(map: &Value, entries: impl IntoIterator<Item = (&'a str, Dynamic
     map.into()
 }
 
-pub(super) fn payload(transit: &Transit) -> &Value {
+pub(crate) fn payload(transit: &Transit) -> &Value {
     transit.message.downcast_ref::<RhaiMessage>().map_or(&Value::Unit, |it| &it.value)
 }
 
@@ -69,32 +80,28 @@ fn latest(entries: impl DoubleEndedIterator<Item = (usize, Dynamic)>) -> Array {
     entries
 }
 
-fn script_nodes<'a>(run: &DiagramSource<'a>) -> impl Iterator<Item = (&'a RhaiNode, Status)> {
-    run.state.processes.iter().filter_map(|it| Some((RhaiNode::of(it)?, it.status)))
-}
-
 /// Builds the argument of `diagrams`.
-pub(super) fn nodes(run: &DiagramSource<'_>) -> (Dynamic, Size) {
+pub(crate) fn nodes_argument(nodes: &[DrawnNode<'_>]) -> (Dynamic, Size) {
     let mut size = Size::default();
-    let nodes = (0_i64..).zip(script_nodes(run)).map(|(id, (node, status))| {
+    let nodes = (0_i64..).zip(nodes).map(|(id, node)| {
         let count = node.delivered.len();
         let delivered = node.delivered.range(count.saturating_sub(RECORD_ENTRIES_MAX), count);
         let delivered: Array = delivered.map(|it| delivered_to_dynamic(&it.1)).collect();
-        size = size + node.state().measure();
+        size = size + node.state.measure();
         size.values += delivered.len();
         let fields = [
             ("id", id.into()),
-            ("status", status.id().into()),
-            ("up", matches!(status, Status::Up | Status::Paused).into()),
+            ("status", node.status.id().into()),
+            ("up", matches!(node.status, Status::Up | Status::Paused).into()),
             ("delivered", delivered.into()),
         ];
-        extended(node.state(), fields)
+        extended(node.state, fields)
     });
     (nodes.collect::<Array>().into(), size)
 }
 
 impl Inputs {
-    pub(super) fn new(run: &DiagramSource<'_>) -> Self {
+    pub(crate) fn new(run: &DiagramSource<'_>, nodes: &[DrawnNode<'_>]) -> Self {
         let mut steps = run.steps.clone();
         steps.compact_sort_by_key(|it| {
             (it.event, it.node, crate::narration::Firing::call_of(&it.fired))
@@ -103,12 +110,12 @@ impl Inputs {
             let (rule, note) = (it.fired.rule.id, Rc::clone(&it.note).downcast().ok()?);
             Some(RecordedStep { rule, number: it.event, at: it.at, node: it.node, note })
         });
-        let prompts = script_nodes(run).map(|(node, _)| node.questions.first());
+        let prompts = nodes.iter().map(|node| node.prompt.cloned().unwrap_or(Value::Unit));
         let clocks = run.nodes().map(run.clock).map(milliseconds);
         Self {
             steps: steps.collect(),
             transits: run.transits().into_iter().cloned().collect(),
-            prompts: prompts.map(|it| it.map_or(Value::Unit, |it| it.subject.clone())).collect(),
+            prompts: prompts.collect(),
             selection: (run.selected, run.selected_event, run.focus),
             times: (milliseconds(run.time.now()), clocks.collect()),
             has_read_time: Cell::new(false),
@@ -116,13 +123,13 @@ impl Inputs {
     }
 
     /// Hashes everything that the script can read, except the current times.
-    pub(super) fn digest(&self, run: &DiagramSource<'_>) -> u64 {
+    pub(crate) fn digest(&self, run: &DiagramSource<'_>, nodes: &[DrawnNode<'_>]) -> u64 {
         let digest = &mut Digest::default();
         (run.state.parameters, run.state.bugs, self.selection).stable_hash(digest);
         self.prompts.stable_hash(digest);
-        for (node, status) in script_nodes(run) {
+        for node in nodes {
             let count = node.delivered.len();
-            (node.state(), status, count).stable_hash(digest);
+            (node.state, node.status, count).stable_hash(digest);
             let delivered = node.delivered.range(count.saturating_sub(RECORD_ENTRIES_MAX), count);
             delivered.for_each(|it| it.stable_hash(digest));
         }
@@ -166,7 +173,7 @@ impl Inputs {
     }
 
     /// The node, time and number of an element of [`Self::events`].
-    pub(super) fn locate(&self, event: &Value) -> Result<(NodeId, Tick, u64), Localized> {
+    pub(crate) fn locate(&self, event: &Value) -> Result<(NodeId, Tick, u64), Localized> {
         self.step(&|key| event.field(key).as_int()).map(|it| (it.node, it.at, it.number))
     }
 
@@ -177,7 +184,7 @@ impl Inputs {
 
     /// The time of the node's last step or message in the millisecond that starts at `tick`.
     /// Scripts know only whole milliseconds, but their marks must meet the arrows.
-    pub(super) fn snap(&self, node: NodeId, tick: Tick) -> Tick {
+    pub(crate) fn snap(&self, node: NodeId, tick: Tick) -> Tick {
         let steps = self.steps.iter().map(|it| (it.node, it.at));
         let sends = self.transits.iter().map(|it| (it.from, it.sent_at));
         let arrivals = self.transits.iter().filter(|it| matches!(it.fate, Fate::Delivered(_)));

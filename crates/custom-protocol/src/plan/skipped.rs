@@ -7,10 +7,10 @@ use quorate_core::{Phrase, Service, phrase, tr};
 use quorate_scenario::{did_you_mean, similar};
 
 use super::event_uses::UnknownTypes;
-use super::plan::{EventType, PREFIXES, PropertyFunction, PropertyPlan, built_in};
+use super::{EventType, PREFIXES, PropertyFunction, PropertyPlan, built_in};
 use crate::declarations::{Check, Declarations};
 use crate::diagnostic::{Diagnostic, Localized, localized};
-use crate::node::Handler;
+use crate::names::{DIAGRAMS_FUNCTION, Handler};
 use crate::syntax::{Function, Outline, lint};
 
 static NO_REPLIES: &Phrase<0> = phrase!(
@@ -26,7 +26,7 @@ const WARNINGS_MAX: usize = 20;
 pub(crate) struct SkippedInput {
     pub(crate) warnings: Vec<Diagnostic>,
     /// The index of each property that cannot be checked, with the reason.
-    pub(super) properties: Vec<(usize, &'static Phrase<0>)>,
+    pub(crate) properties: Vec<(usize, &'static Phrase<0>)>,
 }
 
 impl SkippedInput {
@@ -183,7 +183,7 @@ fn unused_function(
 ) -> Option<Diagnostic> {
     let name = function.name.token_text();
     let takes_nodes = function.parameters.first().is_some_and(|parameter| parameter == "nodes");
-    let message = if name == crate::diagram::FUNCTION {
+    let message = if name == DIAGRAMS_FUNCTION {
         localized!("`diagrams` is never called; add `diagrams: true` to `PROTOCOL`")
     } else if takes_nodes {
         never_called(name, &[&format!("invariant_{name}")])

@@ -5,21 +5,21 @@ use std::collections::BTreeSet;
 use quorate_core::tr;
 use quorate_scenario::suggest;
 
-use super::plan::EventType;
+use super::EventType;
 use crate::diagnostic::{Diagnostic, Localized};
 use crate::syntax::{Function, Kind, Lexeme, Outline, token_text_at};
 
 /// The strings that a property takes for event types, although they are none.
 #[derive(Default)]
-pub(super) struct UnknownTypes {
+pub(crate) struct UnknownTypes {
     /// The first one in a comparison with `==` or `!=`.
-    pub(super) compared: Option<Diagnostic>,
+    pub(crate) compared: Option<Diagnostic>,
     /// The first one in a `switch` or a list, whose other entries may be all that matters.
-    pub(super) listed: Option<Diagnostic>,
+    pub(crate) listed: Option<Diagnostic>,
 }
 
 impl UnknownTypes {
-    pub(super) fn find(property: &Function, outline: &Outline, types: &[EventType]) -> Self {
+    pub(crate) fn find(property: &Function, outline: &Outline, types: &[EventType]) -> Self {
         let mut unknown = Self::default();
         let Some(event) = property.parameters.get(1) else { return unknown };
         let types: Vec<_> = types.iter().map(|event| event.name()).collect();
@@ -109,7 +109,7 @@ fn is_event(name: &str, function: &Function, property: &Function, outline: &Outl
 
 /// Returns the line of a `time` field that looks like the protocol's own, but may be an event's.
 /// `code` is everything that the property can reach.
-pub(super) fn ambiguous_time(code: &[&Lexeme], event: &str, nodes: &str) -> Option<u32> {
+pub(crate) fn ambiguous_time(code: &[&Lexeme], event: &str, nodes: &str) -> Option<u32> {
     let tokens: Vec<&str> = code.iter().map(|lexeme| lexeme.token_text()).collect();
     // An event gets another name only if it is stored, passed on or the receiver of a method.
     let escapes = (0..tokens.len()).any(|start| match tokens[start..] {
