@@ -7,7 +7,6 @@
 
 mod errors;
 
-use std::cell::Cell;
 use std::ffi::{OsStr, OsString};
 use std::fmt::Debug;
 use std::ops::{Range, RangeInclusive};
@@ -20,6 +19,7 @@ use quorate_core::{Language, Text, tr};
 use quorate_scenario::{parse_timestamp, suggest};
 use quorate_simulator::Timestamp;
 
+use crate::language::{language, set_language};
 use crate::out::{Out, note};
 use crate::{CliError, Status, help};
 
@@ -96,16 +96,6 @@ impl GlobalOptions {
 }
 
 // ---- Language selection
-
-thread_local! {
-    /// The output language of the current thread. Help text and value parsers need it before
-    /// parsing has finished.
-    static LANGUAGE: Cell<Language> = const { Cell::new(Language::English) };
-}
-
-pub(crate) fn language() -> Language {
-    LANGUAGE.get()
-}
 
 /// Scans the raw arguments and returns the last value of `option`. Used for options that are needed
 /// before clap runs.
@@ -239,7 +229,7 @@ pub(crate) fn parse_arguments<L: Parser>(
     out: &mut Out,
 ) -> Result<ParseOutcome<L>, CliError> {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
-    LANGUAGE.set(detect_language(&arguments));
+    set_language(detect_language(&arguments));
     let color = COLORS.iter().find(|(name, _)| Some(*name) == option_value(&arguments, "--color"));
     out.set_color(color.map_or(ColorChoice::Auto, |(_, choice)| *choice));
     let mut command = help::command::<L>();

@@ -6,7 +6,7 @@ use quorate_core::{Language, text, tr};
 use quorate_guided_labs::find_step;
 use quorate_lesson::Library;
 
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::warning;
 use crate::{CliError, input};
 

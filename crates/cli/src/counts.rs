@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use quorate_core::tr;
 
-use crate::arguments::language;
+use crate::language::language;
 
 pub(crate) fn steps(count: impl Display) -> String {
     tr!(language(), "{count} step" | "{count} steps")

@@ -6,7 +6,7 @@ use quorate_core::{Phrase, phrase, tr};
 use quorate_scenario::{ErrorDetail, Position, ScenarioError, suggest, typed_text};
 
 use crate::Status;
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::{diagnostic, prefix};
 use crate::style::{self, Line, width};
 

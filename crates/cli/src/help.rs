@@ -8,7 +8,7 @@ use clap::builder::{StyledStr, Styles};
 use clap::{Arg, Command, Parser};
 use quorate_core::{phrase, tr};
 
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::Out;
 use crate::style::{self, HEADING, LITERAL, Line};
 

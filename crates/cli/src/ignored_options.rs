@@ -8,8 +8,8 @@ use std::cell::RefCell;
 use quorate_core::phrase;
 use quorate_scenario::ParseWarning;
 
-use super::not_checked::verdict_suffix;
 use crate::Status;
+use crate::verdict_suffix::verdict_suffix;
 
 thread_local! {
     /// The unknown options in the input of the command that this thread executes.

@@ -16,11 +16,11 @@ use quorate_scenario::custom::{protocol_names, without_source};
 use quorate_scenario::limits::{LINK_CHARACTERS_MAX, SCRIPT_BYTES_MAX};
 use quorate_scenario::{CurveScript, Scenario, compressed, did_you_mean, scenario_text, similar};
 
-use crate::arguments::{GlobalOptions, language};
+use crate::arguments::GlobalOptions;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::{note, warning};
-use crate::verdict::ignored_options;
-use crate::{CliError, custom, protocols};
+use crate::{CliError, custom, ignored_options, lab, protocols};
 
 /// The number of occurrences of a topic's name among which `--code` looks for the header.
 const NAME_PLACES_MAX: usize = 100;
@@ -96,7 +96,7 @@ impl ScenarioSource {
     pub(crate) fn read_curve(&self, globals: &GlobalOptions) -> Result<CurveScript, CliError> {
         let Some(path) = &self.code else { return scenario_with(&self.scenario, None, globals) };
         let protocol = match &self.lab {
-            Some(lab) => crate::lab::load(lab, path)?,
+            Some(lab) => lab_solution(lab, path)?,
             None => scenario(path, globals)?.setup.protocol,
         };
         if protocol.source().is_none() {
@@ -145,6 +145,16 @@ pub(crate) fn require_single_run(scenario: Scenario) -> Result<Scenario, CliErro
 }
 
 /// Returns the example with this name or URL. As on the page, a URL's scenario takes precedence.
+/// Compiles the solution in a file with the checker of a lab or step.
+pub(crate) fn lab_solution(lab: &str, path: &str) -> Result<&'static dyn AnyProtocol, CliError> {
+    let step = lab::step_or_lab(lab)?;
+    let (name, text) = file(path)?;
+    let protocol = step.compile(lab::solution_code(&text));
+    let protocol = protocol.map_err(|error| CliError::new(error.render(language())).at(&name))?;
+    custom::remember_file(protocol, path, Some(step));
+    Ok(protocol)
+}
+
 fn named_example(argument: &str) -> Option<quorate_catalog::CatalogExample> {
     let has_no_scenario = || scenario_text(argument).is_none();
     let in_url = || quorate_assignment::builtin_name(argument).filter(|_| has_no_scenario());

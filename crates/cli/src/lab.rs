@@ -1,12 +1,11 @@
-//! Resolves the `--lab` option, and loads solutions to guided labs.
+//! Resolves the `--lab` option, and finds the code of a solution.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_core::{AnyProtocol, phrase};
+use quorate_core::phrase;
 use quorate_guided_labs::{LABS, Lab, Step, find_lab, find_step};
 use quorate_scenario::decode;
 
-use crate::arguments::language;
-use crate::{CliError, custom, input};
+use crate::CliError;
 
 /// Looks up a step by name. If no step matches, the error suggests similar names.
 pub(crate) fn step(name: &str) -> Result<Step, CliError> {
@@ -31,14 +30,4 @@ pub(crate) fn solution_code(text: &str) -> &str {
         crate::protocols::runs_rhai(text).then(|| decode(text, PROTOCOLS).ok()).flatten();
     let source = scenario.and_then(|decoded| decoded.scenario.setup.protocol.source());
     source.map_or(text, |source| source.code)
-}
-
-/// Compiles the solution in a file with the checker of a lab or step.
-pub(crate) fn load(lab: &str, path: &str) -> Result<&'static dyn AnyProtocol, CliError> {
-    let step = step_or_lab(lab)?;
-    let (name, text) = input::file(path)?;
-    let protocol = step.compile(solution_code(&text));
-    let protocol = protocol.map_err(|error| CliError::new(error.render(language())).at(&name))?;
-    custom::remember_file(protocol, path, Some(step));
-    Ok(protocol)
 }

@@ -23,20 +23,24 @@ mod error;
 mod formats;
 mod help;
 mod history;
+mod ignored_options;
 mod input;
 mod interrupt;
 mod lab;
+mod language;
 mod narrate;
 mod out;
 mod output_file;
 mod parallel;
 mod progress;
+mod protocol_argument;
 mod protocols;
 mod search;
 mod stopwatch;
 mod style;
 mod table;
 mod verdict;
+mod verdict_suffix;
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -107,10 +111,10 @@ fn execute_with(
     mut out: Out,
 ) -> Result<Status, CliError> {
     quorate_catalog::install();
-    verdict::ignored_options::reset();
+    ignored_options::reset();
     let status = command::execute(arguments, &mut out)?;
     if status == Status::Interrupted {
-        out::note(tr!(arguments::language(), "interrupted; the results are incomplete"));
+        out::note(tr!(language::language(), "interrupted; the results are incomplete"));
     }
     // If the reader closed the pipe, the command may have stopped early without reaching any limit.
     // Report success instead of an inconclusive result.

@@ -13,7 +13,7 @@ use quorate_simulator::{
 };
 
 use self::significance::Significance;
-use crate::arguments::language;
+use crate::language::language;
 use crate::style::{self, Line};
 
 /// The layout of a trace line: the width of the time field, and the start columns of the event and

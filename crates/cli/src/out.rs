@@ -13,10 +13,9 @@ use quorate_core::{Phrase, phrase, tr};
 use serde::Serialize;
 use terminal_size::{Height, Width, terminal_size_of};
 
-use crate::Status;
-use crate::arguments::language;
+use crate::language::language;
 use crate::style::{self, Line, escape_controls};
-use crate::verdict::ignored_options;
+use crate::{Status, ignored_options};
 
 /// The output stream for results.
 pub(crate) struct Out {

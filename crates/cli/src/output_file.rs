@@ -11,8 +11,8 @@ use std::path::{self, Path, PathBuf};
 use quorate_core::tr;
 
 use crate::CliError;
-use crate::arguments::language;
 use crate::error::abbreviate;
+use crate::language::language;
 
 /// An option that writes a file.
 pub(crate) struct OutputOption {

@@ -9,7 +9,8 @@ use std::thread;
 use clap::Args;
 use quorate_core::tr;
 
-use crate::arguments::{language, number};
+use crate::arguments::number;
+use crate::language::language;
 
 const JOBS_MAX: usize = 256;
 

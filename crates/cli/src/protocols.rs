@@ -7,7 +7,7 @@ use quorate_scenario::custom::{protocol_names, uses_custom_protocol};
 use quorate_scenario::find_protocol;
 
 use crate::CliError;
-use crate::arguments::language;
+use crate::language::language;
 
 pub(crate) fn ids() -> impl Iterator<Item = &'static str> {
     entries().map(|entry| entry.id)

@@ -5,8 +5,8 @@ use clap::{Arg, Command};
 use quorate_core::{phrase, tr};
 use quorate_scenario::{did_you_mean, similar, suggest};
 
-use super::language;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::{CliError, help};
 
 /// Command names that users are likely to guess, each paired with the command to suggest.

@@ -13,8 +13,9 @@ use quorate_history_checker::read::{Doubt, Format, ModelKind, ParsedHistory, Rea
 use quorate_history_checker::{Bounds, Verdict};
 
 use super::{GlobalOptions, Out};
-use crate::arguments::{language, number, one_of};
+use crate::arguments::{number, one_of};
 use crate::counts;
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::progress::Progress;
 use crate::stopwatch::Stopwatch;

@@ -17,11 +17,11 @@ use quorate_core::{Language, phrase, tr};
 use quorate_scenario::{CurveScript, Scenario};
 
 use super::{GlobalOptions, Out, ScenarioSource};
-use crate::arguments::{Seeds, language};
+use crate::arguments::Seeds;
+use crate::language::language;
 use crate::parallel::{Jobs, default_jobs, for_each_parallel};
 use crate::progress::Progress;
-use crate::verdict::ignored_options;
-use crate::{CliError, Status, interrupt};
+use crate::{CliError, Status, ignored_options, interrupt};
 
 /// The number of events between two looks for an interruption.
 const WORK_PER_STEP: u64 = 10_000;

@@ -6,7 +6,7 @@ use clap_complete::{Shell, generate};
 use quorate_core::tr;
 
 use super::{CommandLine, GlobalOptions, Out};
-use crate::arguments::language;
+use crate::language::language;
 use crate::{CliError, Status, help, input};
 
 #[derive(Args)]

@@ -19,10 +19,11 @@ use quorate_scenario::custom::Host;
 use quorate_simulator::Timestamp;
 use serde::Serialize;
 
-use super::run::ByProperty;
+use super::by_property::ByProperty;
 use super::{GlobalOptions, Out};
-use crate::arguments::{language, number, one_of, parse_time};
+use crate::arguments::{number, one_of, parse_time};
 use crate::drive::{replay, replay_link};
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::parallel::default_jobs;
 use crate::progress::Progress;
@@ -31,12 +32,11 @@ use crate::stopwatch::Stopwatch;
 use crate::style::{self, Line};
 use crate::verdict::code_warnings::CodeWarnings;
 use crate::verdict::finding::{Explanation, Finding, detail_line, print_replay};
-use crate::verdict::ignored_options;
 use crate::verdict::not_checked::{NotChecked, print_not_applicable};
 use crate::verdict::setup::{
     SetupOverrides, TEXT_COLUMN, changed_parameters, print_changes, print_heading, validate,
 };
-use crate::{CliError, Status, counts, input, interrupt};
+use crate::{CliError, Status, counts, ignored_options, input, interrupt};
 
 #[derive(Args)]
 pub(super) struct Options {

@@ -15,10 +15,10 @@ use quorate_scenario::{Scenario, script};
 use quorate_simulator::{Detail, Event, World};
 
 use super::{GlobalOptions, Out, ScenarioSource};
-use crate::arguments::language;
 use crate::drive::{RunOutcome, drive, end_time, replay_link};
 use crate::error::abbreviate;
 use crate::formats::{ItfWriter, PerfettoWriter, ShiVizWriter};
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::{CliError, Status, history, input, interrupt};
 use figure::FigureOptions;

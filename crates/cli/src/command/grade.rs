@@ -18,9 +18,10 @@ use quorate_guided_labs::Depth;
 use quorate_lesson::Assignment;
 
 use super::{GlobalOptions, Out};
-use crate::arguments::{Seeds, language, one_of};
+use crate::arguments::{Seeds, one_of};
 use crate::assignment::{self, CATALOG, LIBRARY};
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::parallel::Jobs;
 use crate::{CliError, Status, input};
 use lms::{LmsName, ScalingName};

@@ -11,9 +11,10 @@ use quorate_simulator::{PropertyStatus, Record, Run, Setup, Timestamp, Trial, pr
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
-use crate::arguments::{Seeds, language};
+use crate::arguments::Seeds;
 use crate::drive::replay_link;
 use crate::interrupt;
+use crate::language::language;
 use crate::narrate::{format_action, in_script_syntax};
 use crate::out::{note, warning};
 use crate::parallel::for_each_parallel;

@@ -6,8 +6,8 @@ use quorate_guided_labs::{LABS, Lab, Step, find_lab};
 use serde_json::{Value, json};
 
 use super::{GlobalOptions, Out};
-use crate::arguments::language;
 use crate::lab::step;
+use crate::language::language;
 use crate::style::{self, Line};
 use crate::{CliError, Status};
 

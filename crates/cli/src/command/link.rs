@@ -5,9 +5,9 @@ use quorate_scenario::{Keyword, LinkUse, NoLink, Scenario, address_of_link, usab
 use serde::Serialize;
 
 use super::{GlobalOptions, Out, ScenarioSource};
-use crate::arguments::language;
 use crate::assignment::{self, LIBRARY};
 use crate::input::only_scenario;
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::{CliError, Status};
 

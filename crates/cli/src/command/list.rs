@@ -10,7 +10,7 @@ use quorate_core::{AnyProtocol, Language, Phrase, phrase, tr};
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
-use crate::arguments::language;
+use crate::language::language;
 use crate::style::{self, Line, width};
 use crate::table::Table;
 use crate::{CliError, Status, protocols};

@@ -9,7 +9,7 @@ use clap_mangen::roff::{Roff, bold, roman};
 use quorate_core::{phrase, tr};
 
 use super::{CommandLine, GlobalOptions, Out};
-use crate::arguments::language;
+use crate::language::language;
 use crate::output_file::OutputOption;
 use crate::{CliError, Status, help};
 

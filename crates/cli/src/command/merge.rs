@@ -6,8 +6,8 @@ use quorate_core::{phrase, text, tr};
 
 use super::sweep::{print, status};
 use super::{GlobalOptions, Out};
-use crate::arguments::language;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::warning;
 use crate::search::report::{
     MergeError, SweepReport, UNKNOWN_VERSION, merge as merge_reports, versions,

@@ -1,5 +1,6 @@
 //! Subcommand definitions and dispatch.
 
+mod by_property;
 mod check;
 mod compare;
 mod completions;
@@ -25,10 +26,9 @@ use std::ffi::OsString;
 use clap::{ArgAction, Parser, Subcommand};
 use quorate_core::tr;
 
-use crate::arguments::{
-    GLOBAL_DISPLAY_ORDER, GlobalOptions, ParseOutcome, language, parse_arguments,
-};
+use crate::arguments::{GLOBAL_DISPLAY_ORDER, GlobalOptions, ParseOutcome, parse_arguments};
 use crate::input::ScenarioSource;
+use crate::language::language;
 use crate::out::Out;
 use crate::{CliError, Status};
 

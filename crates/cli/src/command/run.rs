@@ -13,23 +13,24 @@ use quorate_player::has_occurred;
 use quorate_scenario::Scenario;
 use quorate_scenario::custom::Host;
 use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
+use super::by_property::ByProperty;
 use super::compare::compare_script;
 use super::export::{Format, SvgOptions, last_tick, write};
 use super::{GlobalOptions, Out, ScenarioSource};
-use crate::arguments::{language, number, parse_time};
+use crate::arguments::{number, parse_time};
 use crate::drive::{Replay, RunOutcome, drive, end_time, link_until, replay};
+use crate::language::language;
 use crate::narrate::{EventSelection, Narrator, format_action};
 use crate::out::warning;
 use crate::progress::Progress;
 use crate::search::report::is_false;
 use crate::verdict::clients::Clients;
 use crate::verdict::code_warnings::CodeWarnings;
-use crate::verdict::ignored_options;
 use crate::verdict::not_checked::NotChecked;
 use crate::verdict::setup::{SetupOverrides, validate};
-use crate::{CliError, Status, counts, input, interrupt, style};
+use crate::{CliError, Status, counts, ignored_options, input, interrupt, style};
 use expect::{Expectation, ExpectedCondition};
 use final_state::RequestCounts;
 use linearizability::LinearizabilityReport;
@@ -144,35 +145,6 @@ struct RunReport {
     /// The report for the second run, if the scenario is a side-by-side comparison.
     #[serde(skip_serializing_if = "Option::is_none")]
     beside: Option<Box<RunReport>>,
-}
-
-/// One value per property, serialized as a map. The keys are in the order in which the protocol
-/// declares its properties.
-pub(super) struct ByProperty<T>(pub(super) Vec<(&'static str, T)>);
-
-impl<T> ByProperty<T> {
-    pub(super) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-}
-
-impl ByProperty<String> {
-    /// Lists the properties that are not applicable, each with the reason in English.
-    pub(super) fn not_applicable(
-        statuses: impl Iterator<Item = (&'static str, PropertyStatus)>,
-    ) -> Self {
-        let reasons = statuses.filter_map(|(id, status)| match status {
-            PropertyStatus::NotApplicable(it) => Some((id, it.render(Language::English))),
-            _ => None,
-        });
-        Self(reasons.collect())
-    }
-}
-
-impl<T: Serialize> Serialize for ByProperty<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(self.0.iter().map(|(property, it)| (property, it)))
-    }
 }
 
 #[derive(Serialize)]

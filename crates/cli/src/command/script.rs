@@ -7,8 +7,8 @@ use quorate_scenario::{Scenario, readable_script, script};
 use serde_json::json;
 
 use super::{GlobalOptions, Out, ScenarioSource};
-use crate::arguments::language;
 use crate::input::only_scenario;
+use crate::language::language;
 use crate::{CliError, Status};
 
 #[derive(Args)]

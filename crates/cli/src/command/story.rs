@@ -14,10 +14,10 @@ use quorate_scenario::{Scenario, decode, timestamp};
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
-use crate::arguments::language;
 use crate::assignment::LIBRARY;
 use crate::counts;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::warning;
 use crate::progress::Progress;
 use crate::style::{self, Line, pad_left};

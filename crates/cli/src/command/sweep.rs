@@ -12,9 +12,9 @@ use quorate_scenario::custom::Host;
 use quorate_simulator::{Detail, PropertyStatus, Setup, Trial, Variation, generate_trial};
 
 use super::{GlobalOptions, Out};
-use crate::arguments::{Seeds, language};
+use crate::arguments::Seeds;
 use crate::drive::{Replay, drive, replay};
-use crate::interrupt;
+use crate::language::language;
 use crate::out::warning;
 use crate::parallel::for_each_parallel;
 use crate::progress::Progress;
@@ -23,9 +23,9 @@ use crate::search::report::{SweepReport, Violation};
 use crate::search::seeds::SeedSet;
 use crate::stopwatch::Stopwatch;
 use crate::verdict::code_warnings::CodeWarnings;
-use crate::verdict::ignored_options;
 use crate::verdict::not_checked::NotChecked;
 use crate::{CliError, Status};
+use crate::{ignored_options, interrupt};
 
 pub(super) use summary::print;
 

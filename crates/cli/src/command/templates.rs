@@ -7,7 +7,7 @@ use quorate_scenario::readable_script;
 use serde_json::{Value, json};
 
 use super::{GlobalOptions, Out};
-use crate::arguments::language;
+use crate::language::language;
 use crate::style::{self, Line};
 use crate::{CliError, Status};
 

@@ -21,9 +21,10 @@ use path::{STATES_MAX, shortest_counterexample};
 
 use super::hunt::{search, shrink, trial_link};
 use super::{GlobalOptions, Out};
-use crate::arguments::{Seeds, language, number};
+use crate::arguments::{Seeds, number};
 use crate::drive::{drive, end_time};
 use crate::interrupt;
+use crate::language::language;
 use crate::out::warning;
 use crate::parallel::{Jobs, for_each_parallel};
 use crate::progress::Progress;

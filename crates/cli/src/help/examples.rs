@@ -5,7 +5,7 @@ use quorate_core::{Phrase, phrase};
 use quorate_experiment::EXPERIMENTS;
 use quorate_guided_labs::LABS;
 
-use crate::arguments::language;
+use crate::language::language;
 
 /// Each entry consists of a subcommand name, the example's arguments, and its description.
 /// Placeholders in braces are filled in from the catalog.

@@ -8,10 +8,11 @@ use quorate_scenario::Scenario;
 use quorate_simulator::{FaultIntensity, Setup, Variation};
 
 use crate::CliError;
-use crate::arguments::{GlobalOptions, Seeds, language, number, one_of};
-use crate::custom::{ProtocolArgument, ProtocolParser};
+use crate::arguments::{GlobalOptions, Seeds, number, one_of};
+use crate::language::language;
 use crate::out::warning;
 use crate::parallel::Jobs;
+use crate::protocol_argument::{ProtocolArgument, ProtocolParser};
 use crate::verdict::setup::{SetupOverrides, validate};
 
 /// Options that control how random runs are generated.

@@ -7,7 +7,7 @@ use quorate_custom_protocol::{Diagnostic, property_warnings, warnings};
 use quorate_scenario::custom::Host;
 use serde::{Deserialize, Serialize};
 
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::{Out, prefix};
 use crate::style;
 

@@ -3,6 +3,5 @@
 pub(crate) mod clients;
 pub(crate) mod code_warnings;
 pub(crate) mod finding;
-pub(crate) mod ignored_options;
 pub(crate) mod not_checked;
 pub(crate) mod setup;

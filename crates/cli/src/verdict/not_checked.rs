@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use quorate_core::{Language, Phrase, Text, phrase, tr};
+use quorate_core::{Language, Text, phrase, tr};
 use quorate_simulator::PropertyStatus;
 use serde::{Deserialize, Serialize};
 
 use super::setup::TEXT_COLUMN;
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::Out;
 use crate::style::{self, Line};
+use crate::verdict_suffix::verdict_suffix;
 
 /// Maps the ID of each property that was not checked to the reason.
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -87,14 +88,4 @@ pub(crate) fn print_not_applicable(
             out.print(&Line::labeled(style::DIM, label, TEXT_COLUMN).wrap().plain(&text));
         }
     }
-}
-
-/// Formats a clause such as "; pending: Progress". It is empty if there are no properties.
-pub(crate) fn verdict_suffix<'a>(label: &Phrase<0>, ids: impl Iterator<Item = &'a str>) -> String {
-    let ids: Vec<&str> = ids.collect();
-    if ids.is_empty() {
-        return String::new();
-    }
-    let start = [phrase!("; "), label, phrase!(": ")].map(|it| it.as_str(language()));
-    start.concat() + ids.join(", ").as_str()
 }

@@ -9,7 +9,7 @@ use quorate_scenario::{ErrorDetail, Scenario, suggest};
 use quorate_simulator::Setup;
 
 use crate::CliError;
-use crate::arguments::language;
+use crate::language::language;
 use crate::out::{Out, warning};
 use crate::style::{self, Line};
 

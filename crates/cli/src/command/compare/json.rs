@@ -9,7 +9,7 @@ use quorate_simulator::Setup;
 use serde::{Serialize, Serializer};
 
 use crate::command::Out;
-use crate::command::run::ByProperty;
+use crate::command::by_property::ByProperty;
 use crate::search::report::is_false;
 use crate::verdict::clients::Clients;
 

@@ -12,7 +12,8 @@ use quorate_experiment::{
 };
 
 use super::{GlobalOptions, Out};
-use crate::arguments::{language, number};
+use crate::arguments::number;
+use crate::language::language;
 use crate::out::warning;
 use crate::parallel::Jobs;
 use crate::{CliError, Status, interrupt};

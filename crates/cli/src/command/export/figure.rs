@@ -10,10 +10,11 @@ use quorate_scenario::Scenario;
 use quorate_simulator::Timestamp;
 
 use super::check_diagrams;
-use crate::arguments::{language, number, parse_time};
+use crate::arguments::{number, parse_time};
 use crate::assignment::LIBRARY;
 use crate::command::{GlobalOptions, Out, ScenarioSource};
 use crate::drive::end_time;
+use crate::language::language;
 use crate::{CliError, Status};
 
 #[derive(Args, Default, PartialEq)]

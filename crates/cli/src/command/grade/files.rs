@@ -8,7 +8,7 @@ use quorate_assignment::{
 };
 use quorate_core::tr;
 
-use crate::arguments::language;
+use crate::language::language;
 use crate::{CliError, input};
 
 /// The maximum directory depth, which also ends a cycle of symbolic links.

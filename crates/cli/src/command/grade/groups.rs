@@ -5,8 +5,8 @@ use quorate_core::tr;
 
 use super::Options;
 use crate::CliError;
-use crate::arguments::language;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::note;
 
 /// Makes the decisions that the options ask for.

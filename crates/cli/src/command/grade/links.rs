@@ -6,9 +6,9 @@ use quorate_lesson::Assignment;
 use serde::Serialize;
 
 use super::{GlobalOptions, Options, Out};
-use crate::arguments::language;
 use crate::assignment::CATALOG;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::progress::Progress;
 use crate::style::{self, Line, pad_right, width};

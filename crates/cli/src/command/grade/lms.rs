@@ -12,8 +12,8 @@ use quorate_assignment::{
 use quorate_core::tr;
 
 use super::Options;
-use crate::arguments::language;
 use crate::error::abbreviate;
+use crate::language::language;
 use crate::out::{note, warning};
 use crate::{CliError, input};
 

@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 
 use super::Options;
 use crate::CliError;
-use crate::arguments::language;
+use crate::language::language;
 use crate::output_file::{OutputFile, OutputOption};
 
 const HEADER: &str = "quorate lab results 1";

@@ -8,8 +8,8 @@ use quorate_core::{phrase, text, tr};
 use quorate_guided_labs::{Step, TestPlan, TestReport, Tester};
 
 use super::{GlobalOptions, Options};
-use crate::arguments::language;
 use crate::interrupt;
+use crate::language::language;
 use crate::out::note;
 use crate::parallel::for_each_parallel;
 use crate::progress::Progress;

@@ -10,7 +10,7 @@ use quorate_scenario::{describe_action, parse_action};
 use quorate_simulator::Setup;
 
 use super::Entry;
-use crate::arguments::language;
+use crate::language::language;
 
 pub(super) const NAMES: [&str; 7] =
     ["examples", "comparisons", "questions", "incidents", "exercises", "models", "actions"];

@@ -6,8 +6,8 @@ use quorate_scenario::Scenario;
 use quorate_simulator::{Run, World};
 use serde::Serialize;
 
-use crate::arguments::language;
 use crate::drive::{RunOutcome, end_time};
+use crate::language::language;
 use crate::out::warning;
 use crate::search::report::is_false;
 use crate::{CliError, interrupt};

@@ -8,18 +8,20 @@ use quorate_simulator::{PropertyStatus, Setup};
 
 use super::{CompletedRun, ExpectedCondition, IneffectiveAction, final_state};
 use crate::Status;
-use crate::arguments::{GlobalOptions, language};
+use crate::arguments::GlobalOptions;
 use crate::counts;
+use crate::language::language;
 use crate::narrate::in_script_syntax;
 use crate::out::Out;
 use crate::style::{self, Line};
 use crate::verdict::finding::{
     Explanation, Finding, detail_line, print_optional_replay, print_replay,
 };
-use crate::verdict::not_checked::{print_not_applicable, verdict_suffix};
+use crate::verdict::not_checked::print_not_applicable;
 use crate::verdict::setup::{
     TEXT_COLUMN, changed_settings, enabled_bugs, print_changes, print_heading,
 };
+use crate::verdict_suffix::verdict_suffix;
 
 /// Returns labels for the two runs of a comparison. Each label shows the run's protocol and bugs,
 /// and any settings that distinguish it from the other run.

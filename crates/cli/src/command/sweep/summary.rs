@@ -8,15 +8,16 @@ use quorate_core::{phrase, tr};
 use quorate_scenario::decode;
 
 use crate::Status;
-use crate::arguments::{GlobalOptions, language};
+use crate::arguments::GlobalOptions;
 use crate::counts;
+use crate::language::language;
 use crate::out::Out;
 use crate::search::report::{SweepReport, Violation};
 use crate::search::seeds::Progression;
 use crate::style::{self, Line};
 use crate::verdict::finding::{Explanation, Finding, print_optional_replay};
-use crate::verdict::not_checked::verdict_suffix;
 use crate::verdict::setup::{TEXT_COLUMN, changed_settings, print_changes, print_heading};
+use crate::verdict_suffix::verdict_suffix;
 
 pub(in crate::command) fn print(
     report: &SweepReport,
