@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use expect_test::expect_file;
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Key, Language, NodeId, Operation, RequestId, SortedMap, Tick};
-use quorate_diagram::{Anomaly, HistoryDiagram, HistoryOptions, OperationVerdict, svg};
+use quorate_diagram::{HistoryDiagram, HistoryOptions, OperationVerdict, svg};
+use quorate_history_checker::Mark;
 use quorate_simulator::{Action, ClientOperation, ScheduledAction, Setup, Timeline, Timestamp};
 
 use crate::plain;
@@ -51,10 +52,10 @@ fn verdicts(timeline: &Timeline) -> SortedMap<RequestId, OperationVerdict> {
         all.iter().filter(|(_, operation)| operation.returned.is_some()).collect();
     completed.sort_by_key(|(_, operation)| operation.returned);
     let linearized = completed.iter().zip(1..);
-    let linearized =
-        linearized.map(|((id, _), at)| (**id, OperationVerdict { rank: Some(at), anomaly: None }));
+    let linearized = linearized
+        .map(|((id, _), at)| (**id, OperationVerdict { rank: Some(at), mark: Mark::Linearized }));
     let open = all.iter().filter(|(_, operation)| operation.returned.is_none());
-    let stuck = OperationVerdict { rank: None, anomaly: Some(Anomaly::Stuck) };
+    let stuck = OperationVerdict { rank: None, mark: Mark::Stuck };
     linearized.chain(open.map(|(id, _)| (*id, stuck))).collect()
 }
 
@@ -140,7 +141,7 @@ fn long_history_is_truncated_but_keeps_anomalies() {
         (operations_max, (all.len() - operations_max, 0))
     );
     let conflicting_id = *all.keys().next().expect("at least one operation");
-    let verdict = OperationVerdict { rank: None, anomaly: Some(Anomaly::Conflicting) };
+    let verdict = OperationVerdict { rank: None, mark: Mark::Conflicting };
     let verdicts = SortedMap::from_iter([(conflicting_id, verdict)]);
     let history = HistoryDiagram::new(timeline.world(), &HistoryOptions { verdicts, ..options });
     assert!(history.bars.iter().any(|bar| bar.id == conflicting_id && bar.mark == "!"));

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use quorate_core::{Language, tr};
-use quorate_diagram::{OperationTimeline, TimelineOperation, TimelineRole, svg};
-use quorate_history_checker::diagnose::{Failure, Role, WindowEntry};
+use quorate_diagram::{OperationTimeline, svg};
+use quorate_history_checker::diagnose::Failure;
 use quorate_history_checker::read::ParsedHistory;
 
 use crate::CliError;
@@ -26,22 +26,7 @@ pub(super) fn write(
     language: Language,
 ) -> Result<(), CliError> {
     let file = OPTION.claim(path, [history_file])?;
-    let operation = |WindowEntry { operation, role, rank }| TimelineOperation {
-        process: format!("{} {}", history.process_noun(language), operation.process_label()),
-        call: operation.call_label(),
-        location: operation.location(language),
-        invoked: operation.invoked,
-        returned: operation.returned,
-        role: match role {
-            Role::NonLinearizable => TimelineRole::NonLinearizable,
-            Role::Failed => TimelineRole::Failed,
-            Role::Other => TimelineRole::Other,
-        },
-        rank,
-    };
-    let mut timeline =
-        OperationTimeline::new(failure.window(history).into_iter().map(operation).collect());
-    timeline.caption = failure.caption(history, language);
+    let timeline = OperationTimeline::of_failure(failure, history, language);
     let (title, style) = (failure.summary(history, language), SvgOptions::DEFAULT.style());
     let options = svg::DocumentOptions { title: &title, style: Some(&style) };
     file.write(svg::timeline(&timeline, language, &options))?;

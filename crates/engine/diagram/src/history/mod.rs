@@ -12,6 +12,7 @@ pub(crate) mod operation_timeline;
 
 use quorate_core::text::format_duration;
 use quorate_core::{CompactSort, Language, NodeId, RequestId, SortedMap, Tick, text, tr};
+use quorate_history_checker::Mark;
 use quorate_simulator::{ClientOperation, World};
 
 use crate::cluster::message::describe_outcome;
@@ -26,39 +27,29 @@ pub struct OperationVerdict {
     /// The operation's 1-based position in the linearization, or in the longest linearizable
     /// prefix.
     pub rank: Option<u32>,
-    /// The reason why the operation cannot be linearized.
-    pub anomaly: Option<Anomaly>,
-}
-
-/// The reason why an operation cannot be linearized.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Anomaly {
-    /// The operation belongs to a minimal set of operations that cannot be linearized.
-    Conflicting,
-    /// The operation must come directly after the longest linearizable prefix, but its result is
-    /// invalid at that position.
-    Stuck,
+    /// The operation's role in the verdict.
+    pub mark: Mark,
 }
 
 impl OperationVerdict {
     /// The CSS class for this result.
     #[must_use]
     pub const fn class(self) -> &'static str {
-        match (self.anomaly, self.rank) {
-            (Some(Anomaly::Conflicting), _) => "is-anomaly",
-            (Some(Anomaly::Stuck), _) => "is-stuck",
-            (None, Some(_)) => "is-linearized",
-            (None, None) => "",
+        match (self.mark, self.rank) {
+            (Mark::Conflicting, _) => "is-anomaly",
+            (Mark::Stuck, _) => "is-stuck",
+            (_, Some(_)) => "is-linearized",
+            (_, None) => "",
         }
     }
 
     /// The text on the operation's marker.
-    fn mark(self) -> String {
-        match (self.rank, self.anomaly) {
+    fn symbol(self) -> String {
+        match (self.rank, self.mark) {
             (Some(rank), _) => rank.to_string(),
-            (None, Some(Anomaly::Conflicting)) => "!".to_owned(),
-            (None, Some(Anomaly::Stuck)) => "?".to_owned(),
-            (None, None) => String::new(),
+            (None, Mark::Conflicting) => "!".to_owned(),
+            (None, Mark::Stuck) => "?".to_owned(),
+            (None, _) => String::new(),
         }
     }
 }
@@ -208,7 +199,8 @@ fn visible_operations(
         world.clients().iter().flat_map(|client| client.operations().iter().copied()).collect();
     all.compact_sort_by_key(|operation| (operation.invoked, operation.command.id));
     let has_anomaly = |operation: &ClientOperation| {
-        options.verdicts.get(&operation.command.id).is_some_and(|verdict| verdict.anomaly.is_some())
+        let mark = options.verdicts.get(&operation.command.id).map(|verdict| verdict.mark);
+        matches!(mark, Some(Mark::Conflicting | Mark::Stuck))
     };
     let last = all
         .iter()
@@ -236,7 +228,7 @@ impl HistoryBar {
             is_pending: operation.response().is_none(),
             verdict,
             point: Point::new(area.left + MARKER_WIDTH / 2.0 + 1.0, area.top + ROW_HEIGHT - GAP),
-            mark: verdict.mark(),
+            mark: verdict.symbol(),
             lines: [invocation, response],
             name,
         }
@@ -262,14 +254,13 @@ fn name(
         text!("position {position} in the linearization", position = i64::from(rank))
             .render(language)
     });
-    let anomaly = verdict.anomaly.map(|anomaly| match anomaly {
-        Anomaly::Conflicting => {
-            tr!(language, "conflicts with the other marked operations").to_owned()
-        }
-        Anomaly::Stuck => tr!(language, "cannot be linearized").to_owned(),
-    });
-    let (rank, anomaly) = (rank.unwrap_or_default(), anomaly.unwrap_or_default());
-    join_phrases(language, &[client, invocation, response.to_owned(), when, rank, anomaly])
+    let anomaly = match verdict.mark {
+        Mark::Conflicting => tr!(language, "conflicts with the other marked operations"),
+        Mark::Stuck => tr!(language, "cannot be linearized"),
+        Mark::Linearized | Mark::Unconstrained | Mark::Unchecked => "",
+    };
+    let rank = rank.unwrap_or_default();
+    join_phrases(language, &[client, invocation, response.into(), when, rank, anomaly.into()])
 }
 
 /// Positions each linearization point within its bar, in top-to-bottom order, and returns the path

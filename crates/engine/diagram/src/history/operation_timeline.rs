@@ -6,6 +6,8 @@
 //! text.
 
 use quorate_core::{Language, Phrase, phrase, tr};
+use quorate_history_checker::diagnose::{Failure, Role, WindowEntry};
+use quorate_history_checker::read::ParsedHistory;
 
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
@@ -33,34 +35,23 @@ const CAPTION_FONT: Font = Font::regular(13.0);
 const CAPTION_WIDTH: f64 = 560.0;
 const SMALL_FONT: Font = Font::regular(11.0);
 
-/// An operation's role in a violation.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TimelineRole {
-    /// The history first becomes non-linearizable at this operation's response.
-    NonLinearizable,
-    /// The operation is recorded as failed, but that response shows its effect.
-    Failed,
-    /// Any other operation.
-    Other,
-}
-
 /// One operation of an [`OperationTimeline`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct TimelineOperation {
+struct TimelineOperation {
     /// The process name, which is used as the row label.
-    pub process: String,
+    process: String,
     /// The call and its result.
-    pub call: String,
+    call: String,
     /// The operation's location in the history file, such as "line 12".
-    pub location: String,
+    location: String,
     /// The logical time of the invocation.
-    pub invoked: u64,
+    invoked: u64,
     /// The logical time of the response, or `None` if there was none.
-    pub returned: Option<u64>,
+    returned: Option<u64>,
     /// The operation's role in the violation.
-    pub role: TimelineRole,
+    role: Role,
     /// The operation's 1-based position in a valid order.
-    pub rank: Option<usize>,
+    rank: Option<usize>,
 }
 
 impl TimelineOperation {
@@ -78,7 +69,7 @@ impl TimelineOperation {
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationTimeline {
     /// Each operation and its bar.
-    pub bars: Vec<(TimelineOperation, Area)>,
+    bars: Vec<(TimelineOperation, Area)>,
     /// The paragraphs above the exported picture.
     pub caption: Vec<String>,
     /// The process name for each row. A process with overlapping operations has several rows.
@@ -87,9 +78,29 @@ pub struct OperationTimeline {
 }
 
 impl OperationTimeline {
-    /// Lays out operations, which must be in invocation order.
+    /// Lays out the operations near a violation, under its explanation.
     #[must_use]
-    pub fn new(operations: Vec<TimelineOperation>) -> Self {
+    pub fn of_failure(failure: &Failure, history: &ParsedHistory, language: Language) -> Self {
+        let caption = failure.caption(history, language);
+        Self { caption, ..Self::new(failure.window(history), history, language) }
+    }
+
+    /// Lays out an excerpt of a history, which must be in invocation order.
+    #[must_use]
+    pub fn new(entries: Vec<WindowEntry>, history: &ParsedHistory, language: Language) -> Self {
+        let operation = |WindowEntry { operation, role, rank }| TimelineOperation {
+            process: format!("{} {}", history.process_noun(language), operation.process_label()),
+            call: operation.call_label(),
+            location: operation.location(language),
+            invoked: operation.invoked,
+            returned: operation.returned,
+            role,
+            rank,
+        };
+        Self::lay_out(entries.into_iter().map(operation).collect())
+    }
+
+    fn lay_out(operations: Vec<TimelineOperation>) -> Self {
         let names = operations.iter().map(|operation| Font::LABEL_BOLD.width(&operation.process));
         let left = names.fold(0.0, f64::max) + 2.0 * MARGIN;
         let (axis, extents, right) =
@@ -113,14 +124,21 @@ impl OperationTimeline {
         Self { bars, caption: Vec::new(), rows, chart }
     }
 
+    /// The bar of the operation that cannot be linearized.
+    #[must_use]
+    pub fn violation(&self) -> Option<Area> {
+        let bar = self.bars.iter().find(|(operation, _)| operation.role == Role::NonLinearizable);
+        bar.map(|(_, area)| *area)
+    }
+
     /// Lists the operations, for screen readers.
     #[must_use]
     pub fn describe(&self, language: Language) -> String {
         let lines = self.bars.iter().map(|(it, _)| {
             let role = match it.role {
-                TimelineRole::NonLinearizable => tr!(language, "cannot be linearized"),
-                TimelineRole::Failed => tr!(language, "recorded as failed"),
-                TimelineRole::Other => "",
+                Role::NonLinearizable => tr!(language, "cannot be linearized"),
+                Role::Failed => tr!(language, "recorded as failed"),
+                Role::Other => "",
             };
             let parts = [it.process.as_str(), &it.call, &it.location, role].map(str::to_owned);
             join_phrases(language, &parts)
@@ -182,15 +200,11 @@ impl OperationTimeline {
         let swatch = |class| LaneChart::bar(class, Area::around(Point::default(), SWATCH));
         let entries: [(bool, Shape, &Phrase<0>); 5] = [
             (
-                has(|it| it.role == TimelineRole::NonLinearizable),
+                has(|it| it.role == Role::NonLinearizable),
                 swatch("is-impossible"),
                 phrase!("cannot be linearized"),
             ),
-            (
-                has(|it| it.role == TimelineRole::Failed),
-                swatch("is-failed"),
-                phrase!("recorded as failed"),
-            ),
+            (has(|it| it.role == Role::Failed), swatch("is-failed"), phrase!("recorded as failed")),
             (has(|it| it.returned.is_none()), swatch("is-open"), phrase!("no response yet")),
             (
                 has(|it| it.rank.is_some()),
@@ -233,15 +247,15 @@ fn intervals(operations: &[TimelineOperation]) -> Vec<Interval> {
 
 fn bar(chart: &LaneChart, operation: &TimelineOperation, area: Area) -> Shape {
     let role = match operation.role {
-        TimelineRole::NonLinearizable => "is-impossible",
-        TimelineRole::Failed => "is-failed",
-        TimelineRole::Other => "is-other",
+        Role::NonLinearizable => "is-impossible",
+        Role::Failed => "is-failed",
+        Role::Other => "is-other",
     };
     let open = if operation.returned.is_none() { " is-open" } else { "" };
     let call = operation.label();
     let lines = [("call", CALL_FONT, call.as_str()), ("axis", SMALL_FONT, &operation.location)];
     let mark = match (operation.role, operation.rank) {
-        (TimelineRole::NonLinearizable, _) => Some(badge("point is-anomaly", "!")),
+        (Role::NonLinearizable, _) => Some(badge("point is-anomaly", "!")),
         (_, rank) => rank.map(|rank| badge("point", &rank.to_string())),
     };
     LaneChart::bar(&format!("bar {role}{open}"), area)
@@ -272,10 +286,10 @@ mod tests {
             location: "line 1".to_owned(),
             invoked,
             returned,
-            role: TimelineRole::Other,
+            role: Role::Other,
             rank: None,
         });
-        let bars = OperationTimeline::new(operations.to_vec()).bars;
+        let bars = OperationTimeline::lay_out(operations.to_vec()).bars;
         for (index, (first, area)) in bars.iter().enumerate() {
             assert!(area.width() >= first.width_min() - 1e-9);
             for (second, later) in &bars[index + 1..] {

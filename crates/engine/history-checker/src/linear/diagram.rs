@@ -6,13 +6,14 @@ use super::ConsistencyReport;
 use crate::history::{History, LogicalTime};
 
 /// The role of an operation in a verdict.
-#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub enum Mark {
     /// The operation is part of the linearization.
     Linearized,
     /// The linearization does not need the operation, or the operation's result is unknown.
     Unconstrained,
     /// The operation comes after the violation, or is on another key.
+    #[default]
     Unchecked,
     /// The operation could follow the longest linearizable prefix, but its result does not match
     /// the model.

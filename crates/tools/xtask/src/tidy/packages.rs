@@ -110,7 +110,10 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
         "quorate-custom-protocol",
         AllowedDependencies::Only(&["quorate-history-checker", "quorate-scenario"]),
     ),
-    ("quorate-diagram", AllowedDependencies::Only(&["quorate-simulator"])),
+    (
+        "quorate-diagram",
+        AllowedDependencies::Only(&["quorate-history-checker", "quorate-simulator"]),
+    ),
     ("quorate-lesson", AllowedDependencies::Only(&["quorate-simulator", "quorate-scenario"])),
     (
         "quorate-player",

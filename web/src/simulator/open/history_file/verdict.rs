@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use quorate_core::{Language, text, tr};
-use quorate_diagram::{OperationTimeline, TimelineOperation, TimelineRole, svg};
-use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure, Role, WindowEntry};
+use quorate_diagram::{OperationTimeline, svg};
+use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure};
 use quorate_history_checker::read::ParsedHistory;
 use quorate_history_checker::{Bounds, Verdict};
 use yew::{
@@ -82,7 +82,7 @@ pub(super) fn HistoryVerdict(props: &HistoryVerdictProps) -> Html {
                 { explanation(failure, props, language) }
             } else if !diagnosis.linearization.is_empty() {
                 <p>{ tr!(language, "The numbers show a prefix of a valid linearization.") }</p>
-                <Timeline timeline={timeline(first_operations, history, language)} />
+                <Timeline timeline={OperationTimeline::new(first_operations, history, language)} />
             } else if diagnosis.search_verdict == Verdict::Unknown {
                 <p>
                     { tr!(language, "For a longer search, use the CLI: quorate check --max-steps") }
@@ -152,8 +152,7 @@ fn explanation(failure: &Failure, props: &HistoryVerdictProps, language: Languag
             </p>
         }
     });
-    let mut timeline = timeline(failure.window(history), history, language);
-    timeline.caption = failure.caption(history, language);
+    let timeline = OperationTimeline::of_failure(failure, history, language);
     html! {
         <>
             <div>{ for timeline.caption.iter().map(|text| html! { <p>{ text }</p> }) }</div>
@@ -172,27 +171,6 @@ fn explanation(failure: &Failure, props: &HistoryVerdictProps, language: Languag
     }
 }
 
-fn timeline(
-    entries: Vec<WindowEntry>,
-    history: &ParsedHistory,
-    language: Language,
-) -> OperationTimeline {
-    let operation = |WindowEntry { operation, role, rank }| TimelineOperation {
-        process: format!("{} {}", history.process_noun(language), operation.process_label()),
-        call: operation.call_label(),
-        location: operation.location(language),
-        invoked: operation.invoked,
-        returned: operation.returned,
-        role: match role {
-            Role::NonLinearizable => TimelineRole::NonLinearizable,
-            Role::Failed => TimelineRole::Failed,
-            Role::Other => TimelineRole::Other,
-        },
-        rank,
-    };
-    OperationTimeline::new(entries.into_iter().map(operation).collect())
-}
-
 #[derive(Properties, PartialEq)]
 struct TimelineProps {
     timeline: OperationTimeline,
@@ -208,10 +186,8 @@ fn Timeline(props: &TimelineProps) -> Html {
     let size = use_element_size(&container);
     let scroller = use_node_ref();
     use_effect_with((scroller.clone(), props.timeline.clone()), |(scroller, timeline)| {
-        let mut bars = timeline.bars.iter();
-        let violation = bars.find(|(operation, _)| operation.role == TimelineRole::NonLinearizable);
         if let Some(scroller) = scroller.cast::<web_sys::Element>() {
-            let right = violation.map_or(0, |(_, area)| area.right as i32);
+            let right = timeline.violation().map_or(0, |area| area.right as i32);
             scroller.set_scroll_left(right - scroller.client_width());
         }
     });

@@ -1,8 +1,8 @@
 //! Follows a run during playback, and spreads the check of its client history over frames.
 
 use quorate_core::{RequestId, SortedMap};
-use quorate_diagram::{Anomaly, HistoryDiagram, OperationVerdict};
-use quorate_history_checker::{Mark, Verdict};
+use quorate_diagram::{HistoryDiagram, OperationVerdict};
+use quorate_history_checker::Verdict;
 use quorate_player::Session;
 use quorate_simulator::{NoVerdict, RunHistory, WeakerModel, World};
 
@@ -94,12 +94,7 @@ impl HistoryMonitor {
 fn operation_verdicts(history: &RunHistory) -> SortedMap<RequestId, OperationVerdict> {
     let verdicts = history.bars().map(|(operation, bar)| {
         let rank = bar.point.and_then(|(_, rank)| u32::try_from(rank + 1).ok());
-        let anomaly = match bar.mark {
-            Mark::Conflicting => Some(Anomaly::Conflicting),
-            Mark::Stuck => Some(Anomaly::Stuck),
-            Mark::Linearized | Mark::Unconstrained | Mark::Unchecked => None,
-        };
-        (operation.command.id, OperationVerdict { rank, anomaly })
+        (operation.command.id, OperationVerdict { rank, mark: bar.mark })
     });
     verdicts.collect()
 }
