@@ -2,7 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_core::{Argument, Cell, CellRow, Language, NodeId, NodeView, Position, Status, tr};
+use quorate_core::diagrams::LogGrid;
+use quorate_core::{Argument, CellRow, Language, NodeId, NodeView, Position, Status, tr};
 use quorate_player::Session;
 use yew::{Html, classes, html};
 
@@ -63,27 +64,27 @@ pub(crate) fn log_table(
     let evidence = Evidence::of(trace);
     let nodes = (0..session.world().setup().nodes).map(NodeId::new);
     let views: Vec<_> = nodes.filter_map(|node| Some((node, session.view(node)?))).collect();
-    let logs = || views.iter().filter_map(|(_, view)| view.cell_rows.first());
+    let grid = LogGrid(views.iter().map(|(_, view)| view.cell_rows.first()).collect());
+    let logs = || grid.0.iter().flatten().copied();
     let longest = logs().filter_map(last_index).max()?;
     let indexes = shown_indexes(longest, evidence.index);
     let unit = logs().next()?.position.as_str(language);
 
     let is_at_violation = session.world().events() == trace.site.event;
     let cells = Cells {
+        grid: &grid,
         named_index: if is_at_violation { evidence.index } else { None },
         named_node: evidence.node,
-        named_log: evidence.node.and_then(|node| views.get(node.index())?.1.cell_rows.first()),
         violation_number: trace.steps.len(),
         column,
         language,
     };
     let rows = views.iter().map(|(node, view)| {
-        let log = view.cell_rows.first();
         html! {
             <tr>
                 { row_heading(*node, view, session.status(*node), language) }
-                { for indexes.clone().map(|index| cells.entry(*node, log, index)) }
-                { cells.recorded(*node, log) }
+                { for indexes.clone().map(|index| cells.entry(*node, index)) }
+                { cells.recorded(*node) }
             </tr>
         }
     });
@@ -122,10 +123,10 @@ fn shown_indexes(longest: u64, named_index: Option<u64>) -> RangeInclusive<u64> 
 
 /// Renders the cells of a node's row, given what the violation names.
 struct Cells<'a> {
+    grid: &'a LogGrid<'a>,
     /// The index that the violation names, but only while the run is at the violation.
     named_index: Option<u64>,
     named_node: Option<NodeId>,
-    named_log: Option<&'a CellRow>,
     /// The number of the violation's step in the trace.
     violation_number: usize,
     column: Option<&'a IndexColumn>,
@@ -134,19 +135,61 @@ struct Cells<'a> {
 
 impl Cells<'_> {
     /// The named index is marked in the named node's row, or in every row if no node is named.
-    fn entry(&self, node: NodeId, log: Option<&CellRow>, index: u64) -> Html {
+    fn entry(&self, node: NodeId, index: u64) -> Html {
+        let language = self.language;
         let is_named = self.named_index == Some(index);
         let is_marked = is_named && self.named_node.is_none_or(|named| named == node);
-        entry(log, index, is_named, is_marked.then_some(self.violation_number), self.language)
+        let mark = is_marked.then_some(self.violation_number);
+        let position = Position::Number(index);
+        let (class, content) = match self.grid.log(node).zip(self.grid.entry(node, position)) {
+            Some((log, cell)) => {
+                let note = match log.epoch {
+                    _ if !cell.durable => tr!(language, "not on disk").to_owned(),
+                    Some(name) if cell.epoch > 0 => {
+                        format!("{} {}", name.as_str(language), cell.epoch)
+                    }
+                    _ => String::new(),
+                };
+                let content =
+                    html! { <><b>{ cell.value.render(language) }</b><small>{ note }</small></> };
+                (if cell.committed { "is-committed" } else { "is-stored" }, content)
+            }
+            None if self.grid.is_in_snapshot(node, position) => ("is-recorded", "…".into()),
+            None if is_named => ("is-missing", tr!(language, "missing" as log_entry).into()),
+            None => ("", Html::default()),
+        };
+        html! {
+            <td class={classes!(class, mark.map(|_| "is-violation"))}>
+                { content }
+                if let Some(number) = mark {
+                    <span class="trace-number" title={tr!(language, "violation")}>{ number }</span>
+                }
+            </td>
+        }
     }
 
-    /// The index that the named node has recorded for `node`. Its own row has a dash.
-    fn recorded(&self, node: NodeId, log: Option<&CellRow>) -> Option<Html> {
+    /// The index that the named node has recorded for `node`. Its own row has a dash. The index is
+    /// marked if the two logs do not match up to it.
+    fn recorded(&self, node: NodeId) -> Option<Html> {
         let index = *self.column?.indexes.get(node.index())?;
         if self.named_node == Some(node) {
             return Some(html! { <td class="is-recorded">{ "–" }</td> });
         }
-        Some(recorded_index(index, log, self.named_log, self.language))
+        let language = self.language;
+        let length = self.grid.log(node).and_then(last_index).unwrap_or(0);
+        let epoch = |node| Some(self.grid.entry(node, Position::Number(index))?.epoch);
+        let conflict = match [epoch(node), self.named_node.and_then(epoch)] {
+            _ if index > length => Some(tr!(language, "but the log ends at {length}")),
+            [Some(epoch), Some(own)] if epoch != own => {
+                Some(tr!(language, "but entry {index} differs"))
+            }
+            _ => None,
+        };
+        Some(html! {
+            <td class={classes!("is-recorded", conflict.is_some().then_some("is-bug"))}>
+                <b>{ index }</b><small>{ conflict }</small>
+            </td>
+        })
     }
 }
 
@@ -158,65 +201,5 @@ fn row_heading(node: NodeId, view: &NodeView, status: Status, language: Language
             <b>{ node.to_string() }</b>
             <span>{ role }<small>{ view.headline.render(language) }</small></span>
         </th>
-    }
-}
-
-fn entry(
-    log: Option<&CellRow>,
-    index: u64,
-    is_named: bool,
-    mark: Option<usize>,
-    language: Language,
-) -> Html {
-    let position = Position::Number(index);
-    let (class, content) = match log.map(|log| (log, cell_at(log, index))) {
-        Some((log, Some(cell))) => {
-            let note = match log.epoch {
-                _ if !cell.durable => tr!(language, "not on disk").to_owned(),
-                Some(name) if cell.epoch > 0 => format!("{} {}", name.as_str(language), cell.epoch),
-                _ => String::new(),
-            };
-            let content =
-                html! { <><b>{ cell.value.render(language) }</b><small>{ note }</small></> };
-            (if cell.committed { "is-committed" } else { "is-stored" }, content)
-        }
-        Some((log, None)) if log.base >= Some(position) => ("is-recorded", "…".into()),
-        _ if is_named => ("is-missing", tr!(language, "missing" as log_entry).into()),
-        _ => ("", Html::default()),
-    };
-    html! {
-        <td class={classes!(class, mark.map(|_| "is-violation"))}>
-            { content }
-            if let Some(number) = mark {
-                <span class="trace-number" title={tr!(language, "violation")}>{ number }</span>
-            }
-        </td>
-    }
-}
-
-fn cell_at(log: &CellRow, index: u64) -> Option<&Cell> {
-    log.cells.iter().rfind(|cell| cell.position == Position::Number(index) && !cell.is_gap())
-}
-
-/// Renders the index up to which a node believes that `log` matches `own_log`, and marks it if the
-/// logs contradict that.
-fn recorded_index(
-    index: u64,
-    log: Option<&CellRow>,
-    own_log: Option<&CellRow>,
-    language: Language,
-) -> Html {
-    let length = log.and_then(last_index).unwrap_or(0);
-    let conflict = match [log, own_log].map(|log| Some(cell_at(log?, index)?.epoch)) {
-        _ if index > length => Some(tr!(language, "but the log ends at {length}")),
-        [Some(epoch), Some(own)] if epoch != own => {
-            Some(tr!(language, "but entry {index} differs"))
-        }
-        _ => None,
-    };
-    html! {
-        <td class={classes!("is-recorded", conflict.is_some().then_some("is-bug"))}>
-            <b>{ index }</b><small>{ conflict }</small>
-        </td>
     }
 }

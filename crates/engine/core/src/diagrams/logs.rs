@@ -3,14 +3,12 @@
 use std::rc::Rc;
 
 use super::node_views::views;
-use super::{DiagramSource, Header, Look, Matrix, Note, Panel, PanelContent, Tile};
-use crate::{
-    Argument, Cell, CellEquality, CellRow, NodeId, Phrase, Position, SortedSet, Status, tr,
-};
+use super::{DiagramSource, Header, LogGrid, Look, Matrix, Note, Panel, PanelContent, Tile};
+use crate::{Argument, CellEquality, NodeId, Phrase, Position, SortedSet, Status, tr};
 
 /// A protocol's terms for its replicated log.
 pub struct LogWords {
-    /// The title of the [`CellRow`] that holds the log.
+    /// The title of the [`CellRow`](crate::CellRow) that holds the log.
     pub row: &'static Phrase<0>,
     /// The panel's title.
     pub title: String,
@@ -49,14 +47,10 @@ impl LogTail {
     }
 }
 
-fn cell_at(log: &CellRow, position: Position) -> Option<&Cell> {
-    log.cells.iter().rfind(|cell| cell.position == position && !cell.is_gap())
-}
-
 struct Logs<'a> {
     run: &'a DiagramSource<'a>,
     words: &'a LogWords,
-    rows: Vec<Option<&'a CellRow>>,
+    grid: LogGrid<'a>,
 }
 
 impl Logs<'_> {
@@ -64,7 +58,7 @@ impl Logs<'_> {
     fn positions(&self, deleted: &[Vec<&LoggedEntry>]) -> SortedSet<Position> {
         let mut positions: SortedSet<_> =
             deleted.iter().flatten().map(|entry| entry.position).collect();
-        for log in self.rows.iter().flatten() {
+        for log in self.grid.0.iter().flatten() {
             positions
                 .extend(log.base.into_iter().chain(log.cells.iter().map(|cell| cell.position)));
         }
@@ -79,10 +73,10 @@ impl Logs<'_> {
     /// The recorded entries that a node's log no longer holds, latest first.
     fn deleted(&self, node: NodeId) -> Vec<&LoggedEntry> {
         const TAILS_MAX: usize = 8;
-        let Some(log) = self.rows[node.index()] else { return Vec::new() };
+        let Some(log) = self.grid.log(node) else { return Vec::new() };
         let steps = self.run.steps.iter().rev().filter(|it| it.node == node);
         let tails = steps.filter_map(|it| it.note.downcast_ref::<LogTail>()).take(TAILS_MAX);
-        let is_deleted = |entry: &&LoggedEntry| match cell_at(log, entry.position) {
+        let is_deleted = |entry: &&LoggedEntry| match self.grid.entry(node, entry.position) {
             None => log.base < Some(entry.position),
             Some(cell) if cell.epoch == entry.epoch => false,
             Some(cell) => {
@@ -100,19 +94,9 @@ impl Logs<'_> {
 
     fn tile(&self, node: NodeId, position: Position) -> Tile {
         let run = self.run;
-        let Some(log) = self.rows[node.index()] else { return Tile::default() };
-        let Some(cell) = cell_at(log, position) else {
-            let is_committed = |log: &&CellRow| {
-                log.base == Some(position) || cell_at(log, position).is_some_and(|it| it.committed)
-            };
-            let is_in_snapshot = match (log.base, position) {
-                // A snapshot from a later epoch omits the entries that were discarded.
-                (Some(Position::Pair(base, _)), Position::Pair(epoch, _)) if base > epoch => {
-                    self.rows.iter().flatten().any(is_committed)
-                }
-                _ => log.base >= Some(position),
-            };
-            return if is_in_snapshot {
+        let Some(log) = self.grid.log(node) else { return Tile::default() };
+        let Some(cell) = self.grid.entry(node, position) else {
+            return if self.grid.is_in_snapshot(node, position) {
                 Tile { spans: true, ..Tile::new(Look::Quiet, tr!(run, "snapshot").to_owned()) }
             } else {
                 Tile::new(Look::Empty, "")
@@ -124,8 +108,7 @@ impl Logs<'_> {
             _ if cell.epoch == 0 => String::new(),
             _ => format!("{} {}", self.words.epoch, cell.epoch),
         };
-        let mut others = self.rows.iter().flatten().filter_map(|log| cell_at(log, position));
-        let is_conflicting = others.any(|other| {
+        let is_conflicting = self.grid.entries(position).any(|other| {
             let epochs_differ =
                 log.equality == CellEquality::EpochAndValue && other.epoch != cell.epoch;
             (other.committed || cell.committed) && (epochs_differ || other.value != cell.value)
@@ -150,7 +133,7 @@ pub fn log_panel(
 ) -> Panel {
     let views = views(run);
     let rows = views.iter().map(|view| view.cell_rows.iter().find(|row| row.title == words.row));
-    let logs = Logs { run, words: &words, rows: rows.collect() };
+    let logs = Logs { run, words: &words, grid: LogGrid(rows.collect()) };
     let deleted: Vec<_> = run.nodes().map(|node| logs.deleted(node)).collect();
 
     // The columns are the last positions.
@@ -177,7 +160,7 @@ pub fn log_panel(
     } else {
         // Other positions do not tell how many entries a snapshot has replaced.
         matrix.omitted_columns = skipped;
-        matrix.is_fully_counted = logs.rows.iter().flatten().all(|log| log.base.is_none());
+        matrix.is_fully_counted = logs.grid.0.iter().flatten().all(|log| log.base.is_none());
     }
 
     // Each row's header shows the node's epoch, or its status if it is not running.

@@ -10,6 +10,7 @@
 
 mod common_panels;
 mod lanes;
+mod log_grid;
 mod logs;
 mod matrix;
 mod narration;
@@ -22,6 +23,7 @@ mod time;
 
 pub use common_panels::{LeaseState, ReadNote};
 pub use lanes::{Cut, Lane, LaneEvent, Lanes};
+pub use log_grid::LogGrid;
 pub use logs::{LogTail, LogWords, LoggedEntry, log_panel};
 pub use matrix::{ColumnSet, Cursor, CursorShape, Header, LabelMessage, Matrix, Row};
 pub use node_views::node_state;

@@ -2,6 +2,7 @@
 //!
 //! The cluster view shows only the end of a log, and may show an entry's term only as a color.
 
+use quorate_core::diagrams::LogGrid;
 use quorate_core::{CellRow, Language, NodeId, NodeView, Position, Service, SortedSet, Value, tr};
 use quorate_simulator::World;
 
@@ -75,39 +76,84 @@ fn log(view: &NodeView) -> Option<&CellRow> {
 
 /// A row for each position that is among the last `count` of some node's log.
 fn log_rows(views: &[NodeView], count: usize, language: Language) -> Vec<StateRow> {
+    let grid = LogGrid(views.iter().map(log).collect());
     let mut positions = SortedSet::new();
     let mut name = "";
-    for log in views.iter().filter_map(log) {
+    for log in grid.0.iter().flatten() {
         name = log.position.as_str(language);
         positions.extend(log.cells.iter().rev().take(count).map(|cell| cell.position));
     }
     let rows = positions.iter().map(|&position| StateRow {
         heading: format!("{name} {}", position.label()),
-        cells: views
-            .iter()
-            .map(|view| entry(view, position, language).unwrap_or_default())
+        cells: (0..views.len() as u16)
+            .map(|node| entry(&grid, NodeId::new(node), position, language).unwrap_or_default())
             .collect(),
     });
     rows.collect()
 }
 
-fn entry(view: &NodeView, position: Position, language: Language) -> Option<Vec<String>> {
-    let log = log(view)?;
-    // The node has this entry, typically in a snapshot, but does not list it.
-    if Some(position) <= log.base {
-        return Some(vec!["…".to_owned()]);
-    }
-    let cell = log.cells.iter().find(|cell| cell.position == position && !cell.is_gap())?;
+fn entry(
+    grid: &LogGrid<'_>,
+    node: NodeId,
+    position: Position,
+    language: Language,
+) -> Option<Vec<String>> {
+    let Some(cell) = grid.entry(node, position) else {
+        return grid.is_in_snapshot(node, position).then(|| vec!["…".to_owned()]);
+    };
     let cell = CellVisual::new(cell, language, EntryText::Command);
 
     let mut lines = Vec::new();
     if cell.epoch > 0 {
         let epoch = cell.ballot.unwrap_or_else(|| cell.epoch.to_string());
-        lines.push(format!("{} {epoch}", log.epoch?.as_str(language)));
+        lines.push(format!("{} {epoch}", grid.log(node)?.epoch?.as_str(language)));
     }
     lines.push(cell.value);
     if cell.committed {
         lines.push(tr!(language, "committed").to_owned());
     }
     Some(lines)
+}
+
+#[cfg(test)]
+mod tests {
+    use quorate_core::{Cell, CellEquality, Role, Shape, Summary, Tone, phrase, text};
+
+    use super::*;
+
+    static SERVER: Role = Role::new("server", phrase!("Log"), Shape::Ring, Tone::Neutral);
+
+    fn view(base: Option<Position>, cells: Vec<Cell>) -> NodeView {
+        let mut view = NodeView::new(Summary { role: &SERVER, epoch: 0 }, text!("Log"));
+        view.cell_rows.push(CellRow {
+            title: phrase!("Log"),
+            position: phrase!("zxid"),
+            epoch: Some(phrase!("epoch")),
+            value: phrase!("command"),
+            equality: CellEquality::EpochAndValue,
+            base,
+            cells,
+        });
+        view
+    }
+
+    fn uncommitted(counter: u64, value: i64) -> Cell {
+        Cell { committed: false, ..Cell::new(Position::Pair(1, counter), 0, Value::Number(value)) }
+    }
+
+    #[test]
+    fn a_reused_position_shows_its_last_entry() {
+        let views = [view(None, vec![uncommitted(1, 5), uncommitted(1, 7)])];
+        assert_eq!(log_rows(&views, usize::MAX, Language::English)[0].cells, [["7"]]);
+    }
+
+    #[test]
+    fn a_later_snapshot_lacks_a_discarded_entry() {
+        let committed = Cell { committed: true, ..uncommitted(1, 5) };
+        let former_leader = view(None, vec![committed, uncommitted(2, 7)]);
+        let views = [former_leader, view(Some(Position::Pair(2, 1)), Vec::new())];
+        let rows = log_rows(&views, usize::MAX, Language::English);
+        assert_eq!(rows[0].cells[1], ["…"]);
+        assert_eq!(rows[1].cells[1], Vec::<String>::new());
+    }
 }
