@@ -233,10 +233,18 @@ impl<M: Model> Check<M> {
 
     /// Advances the current task and returns the number of steps taken.
     fn search(&mut self, max_steps: u64) -> u64 {
+        let has_other_keys = self.tasks.len() > 1;
         let Some(task) = self.tasks.get_mut(self.current_task) else {
             return self.end_round();
         };
         if task.is_decided || self.remaining_steps == 0 {
+            // A key's cache can take megabytes, so those of all keys would exceed the limit.
+            if has_other_keys && task.memory > 0 {
+                task.search.partition.interned_model.clear_cache();
+                self.memory -= task.memory;
+                task.memory = task.search.memory();
+                self.memory += task.memory;
+            }
             self.current_task += 1;
             self.remaining_steps = self.budget;
             return 0;

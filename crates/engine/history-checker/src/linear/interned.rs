@@ -110,6 +110,11 @@ impl<M: Model> InternedModel<M> {
         transition
     }
 
+    /// Frees the transition cache, which fills again on demand.
+    pub(crate) fn clear_cache(&mut self) {
+        self.transitions = Vec::new();
+    }
+
     /// The approximate memory use in bytes.
     pub(crate) fn memory(&self) -> usize {
         8 * self.transitions.len() + self.states.memory() + self.heap_size

@@ -47,3 +47,17 @@ fn many_keys_take_linear_steps() {
 fn violation_takes_linear_steps() {
     assert_linear_step_count(false, 1);
 }
+
+/// Each key has a cache of its values' transitions, which takes about 2 MB here.
+#[test]
+fn many_long_keys_fit_in_the_memory_of_a_few() {
+    let mut calls = history(30 * 1_200, false, 0).calls().to_vec();
+    for (number, call) in calls.iter_mut().enumerate() {
+        let own = Key::new(&format!("k{}", number / 1_200)).expect("a valid key");
+        if let Operation::Get { key } | Operation::Set { key, .. } = &mut call.input {
+            *key = own;
+        }
+    }
+    let bounds = Bounds { memory: 24 << 20, ..Bounds::default() };
+    assert_eq!(check(Store::default(), &ClientHistory::new(calls), bounds).verdict, Verdict::Yes);
+}
