@@ -32,13 +32,21 @@ fn an_injected_bug_is_labeled_and_followed_by_the_correct_rule() {
 }
 
 #[test]
+fn a_queued_message_shows_its_place_and_not_an_arrival() {
+    let link = "1.raft.n3.c3.w0~0.cost.message.5000u~1000.probe.rate.200.reads.0~1200.end";
+    let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
+    page.tab("Messages");
+    page.wait_for_panel_text("waits in A's inbox, in place 2");
+}
+
+#[test]
 fn anomaly_turns_the_check_tab_amber() {
     // The lesson about this inversion ends before its client has the second response.
     let link = "1.nwr.n5.d10.k0.w0.Prepair-none.Ptimeout-400.Pantientropy-0~0.X.E.S1\
                 ~45.delay.E-BC.200~45.delay.C-AD.40~50.X.E.S2~75.Y.D.G~140.Y.C.G~220.end";
     let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
     page.tab("Properties");
-    page.wait_for_panel_text("No linearization is consistent");
+    page.wait_for_panel_text("These operations conflict");
     assert_eq!(page.select("#tab-check .is-unsafe").text(), "1 anomaly");
 }
 

@@ -1,10 +1,10 @@
 //! The message inspector: fields, send and arrival times, and cause.
 
-use quorate_core::{Argument, Meta, Text, Tick, phrase, text, tr};
+use quorate_core::{Argument, Meta, Tick, phrase, text, tr};
 use quorate_diagram::class;
 use quorate_player::Session;
 use quorate_scenario::{loss_label, packet_label};
-use quorate_simulator::{Event, EventKind, InFlightMessage, MessageId, Packet, QueuePlace};
+use quorate_simulator::{Event, EventKind, InFlightMessage, MessageId, Packet};
 use yew::{Html, classes, html};
 
 use super::super::messages::{arrival_text, message_buttons};
@@ -24,8 +24,6 @@ struct MessageDetails {
     sent: Tick,
     outcome: DeliveryStatus,
     cause: Option<Cause>,
-    /// Its place in a node's queue, in a run with costs.
-    queue: Option<Text>,
 }
 
 /// The delivery status of a message.
@@ -92,10 +90,7 @@ pub(super) fn message(sim: &SimulatorContext, id: MessageId) -> Html {
 fn times(sim: &SimulatorContext, details: &MessageDetails) -> Html {
     let format_time = |tick: Tick| Argument::Duration(tick).render(sim.language());
     let (label, end_text) = match &details.outcome {
-        DeliveryStatus::InFlight(flight) => match details.queue {
-            Some(place) => (phrase!("state"), place.render(sim.language())),
-            None => (phrase!("state"), arrival_text(sim, flight)),
-        },
+        DeliveryStatus::InFlight(flight) => (phrase!("state"), arrival_text(sim, flight)),
         DeliveryStatus::Arrived(at) => (phrase!("arrived"), format_time(*at)),
         DeliveryStatus::Lost(at, reason) => {
             (phrase!("dropped"), format!("{} · {}", format_time(*at), sim.tr(reason)))
@@ -111,17 +106,6 @@ fn times(sim: &SimulatorContext, details: &MessageDetails) -> Html {
     }
 }
 
-fn queue_text(id: MessageId, place: QueuePlace) -> Text {
-    match place {
-        QueuePlace::Outbox(place) => {
-            text!("waits to leave {node}, in place {place}", node = id.from)
-        }
-        QueuePlace::Inbox(place) => {
-            text!("waits in {node}'s inbox, in place {place}", node = id.to)
-        }
-    }
-}
-
 fn find_message(
     session: &Session,
     id: MessageId,
@@ -132,22 +116,13 @@ fn find_message(
     if let Some(flight) = session.world().in_flight().find(|flight| flight.id == id) {
         let (packet, sent) = (flight.packet.clone(), flight.sent_at);
         let outcome = DeliveryStatus::InFlight(flight.clone());
-        let place = session.world().queue_place(flight, sim.now.clock);
-        let queue = place.map(|place| queue_text(id, place));
         let cause = cause_of(flight.cause);
-        return Some(MessageDetails { meta, packet, sent, outcome, cause, queue });
+        return Some(MessageDetails { meta, packet, sent, outcome, cause });
     }
     let events = session.timeline().window().events.iter().rev().take(SEARCHED_EVENTS_MAX);
     events.map(|event| (event, delivery_status_in(event, id))).find_map(|(event, outcome)| {
         let (packet, sent, outcome) = outcome?;
-        Some(MessageDetails {
-            meta,
-            packet,
-            sent,
-            outcome,
-            cause: cause_of(event.cause),
-            queue: None,
-        })
+        Some(MessageDetails { meta, packet, sent, outcome, cause: cause_of(event.cause) })
     })
 }
 

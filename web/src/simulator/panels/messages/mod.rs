@@ -9,7 +9,7 @@ use quorate_core::{Argument, Meta, Status, text, tr};
 use quorate_diagram::class;
 use quorate_player::Session;
 use quorate_scenario::packet_label;
-use quorate_simulator::{InFlightMessage, MessageId, Packet};
+use quorate_simulator::{InFlightMessage, MessageId, Packet, QueuePlace};
 use yew::{Html, classes, component, html, use_node_ref};
 
 use super::inspector::round_for_display;
@@ -136,7 +136,14 @@ fn field_summary(sim: &SimulatorContext, packet: &Packet) -> Option<Html> {
 /// Formats the time until a message arrives.
 pub(super) fn arrival_text(sim: &SimulatorContext, flight: &InFlightMessage) -> String {
     let remaining = flight.arrives_at.saturating_sub(sim.now.clock);
+    let place = sim.session.read(|session| session.world().queue_place(flight, sim.now.clock));
     let text = match (flight.loss.is_some(), remaining) {
+        _ if let Some(QueuePlace::Outbox(place)) = place => {
+            text!("waits to leave {node}, in place {place}", node = flight.id.from)
+        }
+        _ if let Some(QueuePlace::Inbox(place)) = place => {
+            text!("waits in {node}'s inbox, in place {place}", node = flight.id.to)
+        }
         (true, _) => text!("will be dropped"),
         _ if flight.is_held => text!("held by a stalled connection"),
         _ if flight.is_waiting() => text!("waiting for delivery"),
