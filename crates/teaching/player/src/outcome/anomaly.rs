@@ -50,7 +50,11 @@ impl Observer<'_> {
             return self.unless_undecided(settled);
         };
         let mut outcome = ClusterOutcome::of_anomaly(&anomaly, self.world, self.language);
-        let state = settled.sentence(self.language);
+        // A list of conflicting operations leaves no room for the details of the state.
+        let state = match anomaly {
+            ClientAnomaly::NotLinearizable(_) => settled.headline.clone(),
+            _ => settled.sentence(self.language),
+        };
         outcome.reason =
             if outcome.reason.is_empty() { state } else { self.join(&outcome.reason, &state) };
         outcome.next = Evidence::of(&anomaly).map(NextAction::Show).or(settled.next);
