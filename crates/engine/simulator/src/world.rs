@@ -497,6 +497,7 @@ impl World {
     }
 
     /// Defers an event if its node is paused. Returns true if the event was deferred.
+    #[inline]
     fn defer_if_paused(&mut self, entry: Entry) -> bool {
         let Some(node) = self.node_of(entry.event) else { return false };
         let paused = !node.is_client() && self.nodes.status(node) == Status::Paused;
