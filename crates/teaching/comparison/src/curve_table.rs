@@ -121,7 +121,7 @@ impl<'a> CurveTable<'a> {
             self.language,
             "{name} at {value}: {anomalies}",
             name = self.curve.row_name(row, self.language),
-            value = self.curve.value_label(point),
+            value = self.curve.point_name(point)?,
             anomalies = anomalies.join(" · ")
         ))
     }

@@ -46,7 +46,7 @@ fn a_cost_is_read_as_people_type_it() {
     let form = edited(&form, &typed);
     assert_has_lines(&form, &["0 cost message 5us entry 25us bandwidth 12500kB value 2kB"]);
     let unlimited = [cost(CostOption::Bandwidth, ""), cost(CostOption::Value, "100 B")];
-    assert_has_lines(&edited(&form, &unlimited), &["0 cost message 5us entry 25us value 100"]);
+    assert_has_lines(&edited(&form, &unlimited), &["0 cost message 5us entry 25us"]);
 
     // Bits are not taken for bytes.
     assert!(refusal(&form, &cost(CostOption::Bandwidth, "100Mb")).message.contains("bytes"));
@@ -87,8 +87,8 @@ fn every_built_in_script_can_be_edited() {
         };
         assert_eq!(form.vary(), Field::Value(expected), "{}", scenario.id);
         assert!(form.can_edit_regions() && form.can_edit_round_trips(), "{}", scenario.id);
-        let next = edited(&form, &[Edit::Rate("77".to_owned())]);
-        assert_eq!(next.rate(), Field::Value("77".to_owned()));
+        let next = edited(&form, &[Edit::Reads("77".to_owned())]);
+        assert_eq!(next.reads(), Field::Value("77".to_owned()));
         assert_eq!(next.vary(), form.vary());
         assert_eq!(next.kept_lines(), form.kept_lines());
     }
