@@ -10,6 +10,7 @@ use quorate_assignment::{
     Table, Visit, change_spreadsheets, record_decisions, start_export_log,
 };
 use quorate_core::Language::English;
+use serde::{Deserialize, Serialize};
 
 use super::super::common::{CATALOG, salt, text_input};
 use super::course::NAMES;
@@ -17,8 +18,17 @@ use super::course::NAMES;
 /// A name and a text.
 pub(super) type File = (String, String);
 
-/// The final grade, the comment and the exported ID of each student who has a final grade.
-pub(super) type Results = BTreeMap<usize, [String; 3]>;
+/// The result of each student who has a final grade.
+pub(super) type Results = BTreeMap<usize, Final>;
+
+/// Earlier releases recorded it as an array, so the order of the fields must stay.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(super) struct Final {
+    pub(super) grade: String,
+    /// The teacher's comment, without the feedback on the items.
+    pub(super) comment: String,
+    pub(super) student_id: String,
+}
 
 type Reading = (Rc<PublishedAssignment>, Vec<Input>, Gradebook);
 
@@ -145,7 +155,9 @@ pub(super) fn results(book: &Gradebook) -> Result<Results, String> {
         let comment = book.decision(index, quorate_assignment::Decision::Comment);
         let comment = String::from_iter(comment);
         let student = student_in(row).ok_or_else(|| format!("a grade for {}", row.label()))?;
-        if results.insert(student, [grade.to_string(), comment, row.student_id.clone()]).is_some() {
+        let result =
+            Final { grade: grade.to_string(), comment, student_id: row.student_id.clone() };
+        if results.insert(student, result).is_some() {
             return Err(format!("two grades for {}", row.label()));
         }
     }

@@ -3,11 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_assignment::{Decisions, Gradebook, HoldReason, Lms, Points, Scaling, Table, Visit};
+use quorate_assignment::{
+    Decisions, ExportPlan, Gradebook, HeldGrade, HoldReason, Lms, Points, Scaling, Table, Visit,
+};
 
 use super::course::{NAMES, id};
-use super::desk::{File, results, student_in};
-use super::steps::Sequence;
+use super::desk::{File, Final, results, student_in};
+use super::steps::{HOME_HOUR, Sequence};
 use super::{Checked, ensure_same, files};
 
 /// It differs from the assignment's, so that every export needs a choice.
@@ -100,6 +102,61 @@ impl Server {
         let is_first = !record.was_exported && edited > self.seen;
         record.grade == self.known[student].grade || is_first || self.is_hidden(edited, now)
     }
+
+    /// Two fresh downloads from Canvas may disagree, and no date tells which is the later.
+    fn has_unambiguous_download(&self) -> bool {
+        self.system == Lms::Moodle || self.unexported_downloads().count() == 1
+    }
+
+    fn about(&self, rule: &str, student: usize) -> String {
+        format!("{rule}: student {student}, {:?}, {:?}", self.records[student], self.known[student])
+    }
+
+    /// The grade that a student would have if the teacher overwrote nothing.
+    fn grade_without_decisions(&self, student: usize, outcome: &Outcome) -> Option<Points> {
+        outcome.unasked.get(&student).map(|row| row.grade).or(self.records[student].grade)
+    }
+
+    /// The comment after the upload. Overwriting a grade gives no right to replace its comment.
+    fn comment_after<'a>(&'a self, student: usize, outcome: &'a Outcome) -> &'a String {
+        let written = outcome.written.get(&student).and_then(|row| row.comment.as_ref());
+        written.unwrap_or(&self.records[student].comment)
+    }
+
+    /// Invariants 9 and 11, and that nothing but the final grade is written.
+    fn check_edits_stay(&self, student: usize, outcome: &Outcome, now: u64) -> Checked {
+        let record = &self.records[student];
+        if let Some(row) = outcome.written.get(&student) {
+            ensure_same("10: grade", &Some(&row.grade), &outcome.grades.get(&student))?;
+        }
+        if !self.is_replaceable(student, now) {
+            let grade = self.grade_without_decisions(student, outcome);
+            ensure_same(&self.about("9: edited grade", student), &grade, &record.grade)?;
+        }
+        if record.typed.is_some_and(|typed| !self.is_hidden(typed, now)) {
+            let comment = self.comment_after(student, outcome);
+            ensure_same(&self.about("11: typed comment", student), comment, &record.comment)?;
+        }
+        Ok(())
+    }
+
+    /// Invariants 10 and 12, directly after a download.
+    fn check_arrival(&self, student: usize, result: &Final, outcome: &Outcome) -> Checked {
+        let record = &self.records[student];
+        let known = &self.known[student];
+        let grade = outcome.grades.get(&student).copied();
+        if known.kept == grade || record.grade != known.grade {
+            return Ok(());
+        }
+        let arrived = self.grade_without_decisions(student, outcome);
+        ensure_same(&self.about("10: lost grade", student), &arrived, &grade)?;
+
+        if self.system == Lms::Moodle && record.comment == known.comment {
+            let arrived = teachers_comment(self.comment_after(student, outcome));
+            ensure_same(&self.about("12: lost comment", student), &arrived, &result.comment)?;
+        }
+        Ok(())
+    }
 }
 
 /// A student's row in an export.
@@ -110,9 +167,42 @@ struct Upload {
     comment: Option<String>,
 }
 
-fn read_export(files: [String; 2], system: Lms) -> Result<BTreeMap<usize, Upload>, String> {
+/// What happens around an export.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Export {
+    /// The teacher saves the files, but never uploads them.
+    Abandoned,
+    Uploaded,
+    /// The teacher downloads the grades directly before, and uploads the files.
+    AfterDownload,
+}
+
+/// An export as the model sees it, by student.
+struct Outcome {
+    /// The final grades, in the LMS's scale.
+    grades: BTreeMap<usize, Points>,
+    /// The rows that are written without any decision.
+    unasked: BTreeMap<usize, Upload>,
+    /// These, and the held rows that the teacher has chosen to overwrite.
+    written: BTreeMap<usize, Upload>,
+}
+
+fn scaled_grade(result: &Final, factor: f64) -> Option<Points> {
+    // A product that ends in half a hundredth must round up, even if the float is slightly less.
+    const NUDGE: f64 = 1e-5;
+    let grade = result.grade.parse::<f64>().ok()?;
+    Points::parse(&format!("{:.6}", grade * factor + NUDGE))
+}
+
+/// The teacher's comment in exported feedback. It comes first, and the model starts it with "Note".
+fn teachers_comment(feedback: &str) -> String {
+    let text = feedback.replace(INVISIBLE, "");
+    text.split(" / ").next().filter(|part| part.starts_with("Note")).unwrap_or_default().to_owned()
+}
+
+fn read_export(plan: &ExportPlan<'_>, system: Lms) -> Result<BTreeMap<usize, Upload>, String> {
     let mut uploads = BTreeMap::new();
-    for file in files {
+    for file in [plan.file(0), plan.file(1)] {
         let mut rows = Table::parse(&file).rows.into_iter().map(|row| row.cells);
         let titles = rows.next().unwrap_or_default();
         let column = |title: &str| titles.iter().rposition(|other| other == title);
@@ -154,12 +244,9 @@ impl Sequence {
                 7 => self.reload(),
                 8 => self.wait(),
                 9 => self.restore_older_backup(server)?,
-                10 => self.export(server, false, false)?,
-                11..=13 => self.export(server, false, true)?,
-                _ => {
-                    self.download(server);
-                    self.export(server, true, true)?;
-                }
+                10 => self.export(server, Export::Abandoned)?,
+                11..=13 => self.export(server, Export::Uploaded)?,
+                _ => self.export(server, Export::AfterDownload)?,
             }
         }
         Ok(())
@@ -187,7 +274,7 @@ impl Sequence {
         let lms = &self.servers[server];
         let text = match lms.system {
             Lms::Moodle if self.uses_moodle => {
-                files::worksheet(&self.course, &self.links, 9, lms).1
+                files::worksheet(&self.course, &self.links, HOME_HOUR, lms).1
             }
             Lms::Moodle => files::worksheet_with_ids(lms),
             Lms::Canvas => files::canvas_gradebook(lms).1,
@@ -258,7 +345,7 @@ impl Sequence {
         let restored = self.desk.restored();
         let backed_up = self.servers.clone();
         if self.dice.below(3) > 0 {
-            self.export(server, false, true)?;
+            self.export(server, Export::Uploaded)?;
             self.edit_in_lms(server);
             self.has_lost_export = true;
         }
@@ -299,17 +386,54 @@ impl Sequence {
         Ok(if scaling == Scaling::Scale { MAXIMUM as f64 / total as f64 } else { 1.0 })
     }
 
-    /// Invariants 9 to 13. `is_fresh` says that nothing has happened since a download.
-    pub(super) fn export(&mut self, index: usize, is_fresh: bool, uploads: bool) -> Checked {
+    /// Exports to a server, and checks invariants 9 to 13.
+    pub(super) fn export(&mut self, index: usize, kind: Export) -> Checked {
+        if kind == Export::AfterDownload {
+            self.download(index);
+        }
         let system = self.servers[index].system;
         let mut book = self.desk.open();
         let factor = self.answer_questions(&mut book, system)?;
         let results = results(&book)?;
+        let grades = results
+            .iter()
+            .filter_map(|(student, result)| Some((*student, scaled_grade(result, factor)?)));
 
         let plan = book.plan_export(system);
-        let unasked = read_export([0, 1].map(|file| plan.file(file)), system)?;
+        let unasked = read_export(&plan, system)?;
+        let overwritten = self.decide_held_grades(index, &book, plan.preview().held)?;
+        let plan = plan.overwriting(&overwritten);
+        let written = read_export(&plan, system)?;
+        self.log.push(format!("export to LMS {index}, {kind:?}: {written:?}"));
+        ensure_same("10: decisions", &written.len(), &(unasked.len() + overwritten.len()))?;
+
+        let outcome = Outcome { grades: grades.collect(), unasked, written };
+        let server = &self.servers[index];
+        for student in 0..NAMES.len() {
+            server.check_edits_stay(student, &outcome, self.now)?;
+        }
+        if kind == Export::AfterDownload && server.has_unambiguous_download() {
+            for (student, result) in &results {
+                server.check_arrival(*student, result, &outcome)?;
+            }
+        }
+
+        if self.fault != Some(Fault::ForgetsExports) {
+            self.desk.saved.extend(plan.record());
+        }
+        self.hand_out(index, outcome.written, kind);
+        Ok(())
+    }
+
+    /// Overwrites or keeps some grades at random, and returns the keys of those to overwrite.
+    fn decide_held_grades(
+        &mut self,
+        index: usize,
+        book: &Gradebook,
+        grades: Vec<HeldGrade>,
+    ) -> Result<BTreeSet<String>, String> {
         let mut overwritten = BTreeSet::new();
-        for held in plan.preview().held {
+        for held in grades {
             let student = student_in(&book.rows()[held.row]).ok_or("a stranger")?;
             let kept = &mut self.servers[index].known[student].kept;
             if *kept == Some(held.grade) {
@@ -325,51 +449,10 @@ impl Sequence {
                 _ => {}
             }
         }
-        let plan = plan.overwriting(&overwritten);
-        let written = read_export([0, 1].map(|file| plan.file(file)), system)?;
-        self.log.push(format!("export to LMS {index}: {written:?}, upload: {uploads}"));
-        ensure_same("10: decisions", &written.len(), &(unasked.len() + overwritten.len()))?;
-
-        let server = &self.servers[index];
-        for (student, (record, known)) in server.records.iter().zip(&server.known).enumerate() {
-            let about = |rule: &str| format!("{rule}: student {student}, {record:?}, {known:?}");
-            let grade = results.get(&student).and_then(|[grade, ..]| grade.parse::<f64>().ok());
-            let grade =
-                grade.and_then(|grade| Points::parse(&format!("{:.6}", grade * factor + 1e-5)));
-            let result = unasked.get(&student).map(|row| row.grade).or(record.grade);
-            let comment = written.get(&student).and_then(|row| row.comment.as_ref());
-            let comment = comment.unwrap_or(&record.comment);
-
-            if let Some(row) = written.get(&student) {
-                ensure_same("10: grade", &Some(row.grade), &grade)?;
-            }
-            if !server.is_replaceable(student, self.now) {
-                ensure_same(&about("9"), &result, &record.grade)?;
-            }
-            if record.typed.is_some_and(|typed| !server.is_hidden(typed, self.now)) {
-                ensure_same(&about("11"), comment, &record.comment)?;
-            }
-            let is_open = grade.is_some() && known.kept != grade;
-            // Two fresh downloads from Canvas may disagree.
-            let is_clear = system == Lms::Moodle || server.unexported_downloads().count() == 1;
-            if is_fresh && is_clear && is_open && record.grade == known.grade {
-                ensure_same(&about("10"), &result, &grade)?;
-                if system == Lms::Moodle && record.comment == known.comment {
-                    let text = comment.replace(INVISIBLE, "");
-                    let note = text.split(" / ").next().filter(|part| part.starts_with("Note"));
-                    ensure_same(&about("12"), &note.unwrap_or_default(), &&*results[&student][1])?;
-                }
-            }
-        }
-
-        if self.fault != Some(Fault::ForgetsExports) {
-            self.desk.saved.extend(plan.record());
-        }
-        self.hand_out(index, written, uploads);
-        Ok(())
+        Ok(overwritten)
     }
 
-    fn hand_out(&mut self, index: usize, written: BTreeMap<usize, Upload>, uploads: bool) {
+    fn hand_out(&mut self, index: usize, written: BTreeMap<usize, Upload>, kind: Export) {
         for download in self.servers.iter_mut().flat_map(|server| &mut server.downloads) {
             download.precedes_export |= !written.is_empty();
         }
@@ -379,7 +462,7 @@ impl Sequence {
             let exported = comment.clone().unwrap_or_else(|| known.comment.clone());
             *known = Known { grade: Some(grade), comment: exported, kept: None };
             server.records[student].was_exported = true;
-            if !uploads {
+            if kind == Export::Abandoned {
                 continue;
             }
             self.course.graded_in_lms.extend((grade != Points::ZERO).then_some(student));

@@ -31,7 +31,7 @@ use quorate_assignment::Gradebook;
 use quorate_test_tiers::by_tier;
 
 use course::{Expected, NAMES, id};
-use desk::{Desk, Results, results, student_in};
+use desk::{Desk, Final, Results, results, student_in};
 use files::{MISLISTED, WRONG_ID};
 use steps::{Roster, Sequence};
 
@@ -68,7 +68,7 @@ impl Sequence {
     }
 
     fn compare(&self, student: usize, expected: Expected, results: &Results) -> Checked {
-        let Some([grade, comment, shown_id]) = results.get(&student) else {
+        let Some(Final { grade, comment, student_id: shown_id }) = results.get(&student) else {
             if !expected.reviews.is_empty() || expected.result.is_none() {
                 return Ok(());
             }

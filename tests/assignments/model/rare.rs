@@ -2,8 +2,8 @@
 
 use super::super::classes::Dice;
 use super::course::{Act, Decision, id};
-use super::lms::Fault;
-use super::steps::{Edit, Roster, Sequence};
+use super::lms::{Export, Fault};
+use super::steps::{Edit, QuestionKind, Roster, Sequence};
 use super::{Checked, OTHER_CHECKS};
 
 impl Sequence {
@@ -37,7 +37,7 @@ impl Sequence {
 }
 
 fn start(roster: Roster) -> Sequence {
-    let mut sequence = Sequence::with(roster, true, Dice::new(0));
+    let mut sequence = Sequence::starting_with(roster, QuestionKind::Essay, Dice::new(0));
     sequence.then_submit(Some(0));
     sequence
 }
@@ -97,16 +97,16 @@ fn regrade(fault: Fault, is_faulty: bool, seed: u64) -> Checked {
     sequence.dice = Dice::new(seed);
     if fault == Fault::DismissesDoubt {
         sequence.restore_older_backup(0)?;
-        return sequence.export(0, false, true);
+        return sequence.export(0, Export::Uploaded);
     }
-    sequence.export(0, false, true)?;
+    sequence.export(0, Export::Uploaded)?;
     if fault != Fault::ForgetsExports {
         sequence.download(0);
         if fault == Fault::KeepsVisit { sequence.reload() } else { sequence.wait() }
     }
     sequence.edit_in_lms(0);
     sequence.then_decide(0, &[Act::Override(Some(4))]);
-    sequence.export(0, false, true)
+    sequence.export(0, Export::Uploaded)
 }
 
 #[test]

@@ -13,6 +13,9 @@ use super::lms::{Fault, Server};
 use super::{Checked, ensure_same, snapshot};
 
 const SUBMITTERS: usize = 4;
+/// The hour that a worksheet shows for each submission, in two teachers' time zones.
+pub(super) const HOME_HOUR: usize = 9;
+const ABROAD_HOUR: usize = 17;
 
 /// The most recent source of the class list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,6 +25,30 @@ pub(super) enum Roster {
     /// It has IDs, of which one is wrong.
     Mistaken,
     Correct,
+}
+
+impl Roster {
+    /// The LMS of a course that starts with this list. Without a worksheet, an export needs every
+    /// student's right ID.
+    const fn initial_lms(self) -> Option<Lms> {
+        match self {
+            Self::Worksheet => Some(Lms::Moodle),
+            Self::Correct => Some(Lms::Canvas),
+            Self::Names | Self::Mistaken => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum QuestionKind {
+    Essay,
+    Choice,
+}
+
+impl QuestionKind {
+    fn random(dice: &mut Dice) -> Self {
+        if dice.below(2) == 0 { Self::Essay } else { Self::Choice }
+    }
 }
 
 /// What an edit of the assignment changes.
@@ -58,7 +85,8 @@ pub(super) struct Sequence {
     earlier_sheets: Vec<File>,
 }
 
-fn question(id: usize, is_essay: bool) -> Question {
+fn question(id: usize, kind: QuestionKind) -> Question {
+    let is_essay = kind == QuestionKind::Essay;
     let points = if is_essay { 5 } else { 2 };
     Question { id, is_essay, wording: 0, first_choice: 0, correct: 0, points }
 }
@@ -75,30 +103,26 @@ fn row_of(book: &Gradebook, student: usize, attempt: Option<usize>) -> Result<us
 impl Sequence {
     pub(super) fn new(seed: u64) -> Self {
         let mut dice = Dice::new(seed);
-        let has_two_essays = dice.below(2) == 0;
+        let second_question = QuestionKind::random(&mut dice);
         let roster =
             dice.pick(&[Roster::Names, Roster::Worksheet, Roster::Mistaken, Roster::Correct]);
-        let mut sequence = Self::with(roster, has_two_essays, dice);
+        let mut sequence = Self::starting_with(roster, second_question, dice);
         if roster == Roster::Correct && sequence.dice.below(2) == 0 {
             sequence.servers.push(Server::new(Lms::Moodle));
         }
         sequence
     }
 
-    /// Starts with an essay, and with another essay or a choice.
-    pub(super) fn with(roster: Roster, has_two_essays: bool, dice: Dice) -> Self {
+    /// The first question is always an essay.
+    pub(super) fn starting_with(roster: Roster, second_question: QuestionKind, dice: Dice) -> Self {
         let mut course = Course::default();
-        course.questions = vec![question(0, true), question(1, has_two_essays)];
+        course.questions = vec![question(0, QuestionKind::Essay), question(1, second_question)];
         let mut sequence = Self {
             desk: Desk::new(Rc::new(publish(&files::definition(&course.questions)))),
             log: vec![format!("{roster:?}, {:?}", course.questions)],
             uses_moodle: roster == Roster::Worksheet,
             course,
-            servers: match roster {
-                Roster::Worksheet => vec![Server::new(Lms::Moodle)],
-                Roster::Correct => vec![Server::new(Lms::Canvas)],
-                Roster::Names | Roster::Mistaken => Vec::new(),
-            },
+            servers: Vec::from_iter(roster.initial_lms().map(Server::new)),
             now: 0,
             has_lost_export: false,
             fault: None,
@@ -113,7 +137,7 @@ impl Sequence {
             Roster::Names => {
                 sequence.desk.files.push(files::roster_of_names(&Vec::from_iter(0..NAMES.len())));
             }
-            Roster::Worksheet => sequence.add_worksheet(9),
+            Roster::Worksheet => sequence.add_worksheet(HOME_HOUR),
             Roster::Mistaken | Roster::Correct => sequence.set_roster(roster),
         }
         sequence
@@ -194,7 +218,7 @@ impl Sequence {
                 vec![files::form(course, links)]
             }
             2 => {
-                let hour = dice.pick(&[9, 17]);
+                let hour = dice.pick(&[HOME_HOUR, ABROAD_HOUR]);
                 return self.add_worksheet(hour);
             }
             _ => files::archive(course, links),
@@ -244,7 +268,7 @@ impl Sequence {
         let index = dice.below(questions.len());
         let edit = dice.below(8);
         match edit {
-            0 => questions.insert(index, question(course.time + 1, dice.below(2) == 0)),
+            0 => questions.insert(index, question(course.time + 1, QuestionKind::random(dice))),
             1 if questions.len() > 1 => deleted.push(questions.remove(index)),
             2 => questions.extend(deleted.pop()),
             3 => questions.rotate_left(1),
