@@ -85,6 +85,8 @@ impl Course {
         let pairs: Vec<(String, String)> = serde_json::from_str(text).expect("JSON");
         self.saved = pairs.into_iter().collect();
         self.visit = Visit::default();
+        self.visit.note_restore(self.now);
+        self.now += 1;
         self
     }
 
@@ -345,6 +347,25 @@ fn slow_first_export_sends_its_confirmed_zeros_but_a_restored_one_asks() {
         let plan = book.plan_export(lms);
         assert!(plan.preview().doubt.is_some_and(|reason| reason.contains("restored")));
         course.saved.extend(plan.dismiss_doubt());
+        assert_eq!(course.export(), "Ada 3, Bo 1, Cy 0");
+    }
+}
+
+#[test]
+fn only_a_download_from_after_a_restore_answers_its_question() {
+    for lms in SYSTEMS {
+        let mut course = Course::new(lms);
+        course.download(["", "", ""]).restore().select_last_file(0);
+        assert_eq!(course.export(), "Ada Unseen, Bo Unseen, Cy Unseen");
+        assert!(course.open().plan_export(lms).preview().doubt.is_some());
+
+        // The backup need not have had the file.
+        course.download(["3", "", ""]).select_last_file(0);
+        assert_eq!(course.export(), "Bo Unseen, Cy Unseen");
+        course.files.pop();
+
+        // A new download can have the name and the content of the old one.
+        course.select_last_file(course.now);
         assert_eq!(course.export(), "Ada 3, Bo 1, Cy 0");
     }
 }

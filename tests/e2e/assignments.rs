@@ -488,38 +488,70 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     );
 }
 
+/// A Moodle worksheet in which a teacher has typed a comment for Ada, and perhaps a grade for Bo.
+fn worksheet(bo_grade: &str) -> String {
+    format!(
+        "Identifier,Full name,ID number,Status,Maximum grade,Last modified (grade),Grade,\
+         Feedback comments\nParticipant 1,Ada Ash,1001,Submitted,15,-,,Read this.\n\
+         Participant 2,Bo Birch,1002,Submitted,15,-,{bo_grade},\n\
+         Participant 3,Cy Cedar,1003,Submitted,15,-,,"
+    )
+}
+
 #[test]
 fn worksheet_is_fresh_until_a_reload_and_its_typed_comments_stay() {
     let page = open("#/assignment/grade");
     add_course_files(&page, &["hw.toml", "links.txt"]);
-    let worksheet = |[ada, bo]: [&str; 2]| {
-        format!(
-            "Identifier,Full name,ID number,Status,Maximum grade,Last modified (grade),Grade,\
-             Feedback comments\nParticipant 1,Ada Ash,1001,Submitted,15,-,{ada}\n\
-             Participant 2,Bo Birch,1002,Submitted,15,-,{bo}\n\
-             Participant 3,Cy Cedar,1003,Submitted,15,-,,"
-        )
-    };
-    drop_file(&page, "worksheet.csv", &worksheet([",Read this.", "12,"]));
+    drop_file(&page, "worksheet.csv", &worksheet("12"));
     page.wait_for_text("2 sources added");
     page.reload();
     page.find("button", "Export for Moodle").click();
     page.wait_for_text("LMS: 12 in an old download");
-    page.wait_for_text("is left out");
+    page.wait_for_text("is left out, because it might replace");
     page.find("button", "Cancel").click();
 
-    drop_file(&page, "worksheet.csv", &worksheet([",Read this.", "13,"]));
+    drop_file(&page, "worksheet.csv", &worksheet("13"));
     page.wait_for_text("3 sources added");
     page.find("button", "Export for Moodle").click();
     page.wait_for_text("Last exported: none. LMS: 13. Quorate: 10.");
     page.find("button", "Keep the LMS's grade: Bo Birch").click();
     page.find("button", "Undo decision: Bo Birch");
     page.assert_accessible();
+
+    // Ada's comment stays because her grade is in a file without that column. Bo is in neither.
     let (_, first) = download(&page, "Save the first file");
     assert!(first.contains("Feedback comments") && first.contains("Cy Cedar"), "{first}");
     let (_, second) = download(&page, "Save the second file");
     assert!(!second.contains("Feedback") && second.contains("Ada Ash"), "{second}");
     assert!(!(first + second.as_str()).contains("Bo Birch"));
+}
+
+#[test]
+fn download_from_before_a_restore_is_not_fresh_even_after_a_reload() {
+    let page = open("#/assignment/grade");
+    add_course_files(&page, &["hw.toml", "links.txt"]);
+    page.find("button", "Export for Moodle");
+    let downloaded = page.evaluate("return Date.now()");
+    restore(&page, &back_up_and_clear(&page, back_up));
+    go_to(&page, "#/assignment/grade");
+    page.reload();
+    page.find("button", "Export for Moodle");
+
+    let drop = "const [text, lastModified] = arguments;
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([text], 'old.csv', { lastModified }));
+        dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }))";
+    page.evaluate_with(drop, vec![json!(worksheet("")), downloaded]);
+    page.wait_for_text("2 sources added");
+    page.find("button", "Export for Moodle").click();
+    page.wait_for_text("This gradebook was restored from a backup");
+    assert!(!page.has("button", "Save the file to upload"));
+    page.find("button", "Cancel").click();
+
+    drop_file(&page, "new.csv", &worksheet(""));
+    page.wait_for_text("3 sources added");
+    page.find("button", "Export for Moodle").click();
+    page.find("button", "Save the first file");
 }
 
 #[test]

@@ -49,13 +49,23 @@ pub(super) struct Desk {
     pub(super) visit: Visit,
     /// The time in milliseconds.
     pub(super) now: u64,
+    /// When a backup was restored. Unlike the visit, it outlasts a reload.
+    pub(super) restored_at: Option<u64>,
 }
 
 impl Desk {
     pub(super) fn new(published: Rc<PublishedAssignment>) -> Self {
         let mut saved = Decisions::new();
         start_export_log(&mut saved);
-        Self { published, files: vec![], sheets: vec![], saved, visit: Visit::default(), now: 0 }
+        Self {
+            published,
+            files: vec![],
+            sheets: vec![],
+            saved,
+            visit: Visit::default(),
+            now: 0,
+            restored_at: None,
+        }
     }
 
     /// Adds a file that was last written at `modified`.
@@ -96,6 +106,9 @@ impl Desk {
 
     pub(super) fn open(&mut self) -> Gradebook {
         let mut book = self.read();
+        if let Some(time) = self.restored_at {
+            self.visit.note_restore(time);
+        }
         book.set_time(&self.visit, self.now);
         book.apply_imported(&mut self.saved, salt());
         while book.step() {}

@@ -8,7 +8,7 @@ use quorate_assignment::{
 };
 
 use super::course::{NAMES, id};
-use super::desk::{File, Final, results, student_in};
+use super::desk::{Desk, File, Final, results, student_in};
 use super::steps::{HOME_HOUR, Sequence};
 use super::{Checked, ensure_same, files};
 
@@ -48,6 +48,7 @@ struct Download {
     time: u64,
     is_in_visit: bool,
     precedes_export: bool,
+    precedes_restore: bool,
 }
 
 #[derive(Clone)]
@@ -62,6 +63,12 @@ pub(super) struct Server {
     seen: usize,
 }
 
+pub(super) struct Backup {
+    desk: Desk,
+    /// They have what that computer knew of each LMS.
+    servers: Vec<Server>,
+}
+
 /// A fault in the page, which the model must notice.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Fault {
@@ -69,6 +76,7 @@ pub(super) enum Fault {
     KeepsVisit,
     StopsClock,
     DismissesDoubt,
+    ForgetsRestore,
 }
 
 impl Server {
@@ -89,8 +97,9 @@ impl Server {
 
     /// True if a change is later than a fresh download, and than any other. No file can show it.
     fn is_hidden(&self, change: usize, now: u64) -> bool {
-        let is_fresh =
-            |download: &Download| download.is_in_visit && now - download.time < 60 * MINUTE;
+        let is_fresh = |download: &Download| {
+            download.is_in_visit && !download.precedes_restore && now - download.time < 60 * MINUTE
+        };
         change > self.seen && self.unexported_downloads().any(is_fresh)
     }
 
@@ -292,11 +301,12 @@ impl Sequence {
             time: self.now,
             is_in_visit: true,
             precedes_export: false,
+            precedes_restore: false,
         });
     }
 
     /// Selects an earlier download once more. Its file keeps its date.
-    fn add_again(&mut self, server: usize) {
+    pub(super) fn add_again(&mut self, server: usize) {
         let downloads = &mut self.servers[server].downloads;
         if downloads.is_empty() {
             return;
@@ -341,22 +351,38 @@ impl Sequence {
 
     /// Makes a backup, may export and correct a grade, and restores the backup on another computer.
     pub(super) fn restore_older_backup(&mut self, server: usize) -> Checked {
-        self.log.push("make a backup".into());
-        let restored = self.desk.restored();
-        let backed_up = self.servers.clone();
+        let backup = self.back_up();
         if self.dice.below(3) > 0 {
             self.export(server, Export::Uploaded)?;
             self.edit_in_lms(server);
             self.has_lost_export = true;
         }
+        self.restore(backup);
+        Ok(())
+    }
+
+    pub(super) fn back_up(&mut self) -> Backup {
+        self.log.push("make a backup".into());
+        Backup { desk: self.desk.restored(), servers: self.servers.clone() }
+    }
+
+    pub(super) fn restore(&mut self, backup: Backup) {
         self.log.push("restore the backup on another computer".into());
-        self.desk = restored;
-        for (server, Server { known, downloads, .. }) in self.servers.iter_mut().zip(backed_up) {
-            server.known = known;
-            server.downloads = downloads;
+        self.desk = backup.desk;
+        if self.fault != Some(Fault::ForgetsRestore) {
+            self.desk.restored_at = Some(self.desk.now);
+        }
+        // Any later download must have a later time.
+        self.now += 1;
+        self.desk.now += 1;
+        for (server, earlier) in self.servers.iter_mut().zip(backup.servers) {
+            server.known = earlier.known;
+            server.downloads = earlier.downloads;
+            for download in &mut server.downloads {
+                download.precedes_restore = true;
+            }
         }
         self.reload();
-        Ok(())
     }
 
     fn store(&mut self, book: &mut Gradebook, changes: Decisions) {

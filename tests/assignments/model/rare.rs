@@ -95,8 +95,10 @@ fn regrade(fault: Fault, is_faulty: bool, seed: u64) -> Checked {
     sequence.then_decide(0, &[Act::Override(Some(3))]);
     sequence.fault = is_faulty.then_some(fault);
     sequence.dice = Dice::new(seed);
-    if fault == Fault::DismissesDoubt {
+    if matches!(fault, Fault::DismissesDoubt | Fault::ForgetsRestore) {
+        sequence.download(0);
         sequence.restore_older_backup(0)?;
+        sequence.add_again(0);
         return sequence.export(0, Export::Uploaded);
     }
     sequence.export(0, Export::Uploaded)?;
@@ -111,9 +113,13 @@ fn regrade(fault: Fault, is_faulty: bool, seed: u64) -> Checked {
 
 #[test]
 fn faults_of_the_page_violate_the_model() {
-    for fault in
-        [Fault::ForgetsExports, Fault::KeepsVisit, Fault::StopsClock, Fault::DismissesDoubt]
-    {
+    for fault in [
+        Fault::ForgetsExports,
+        Fault::KeepsVisit,
+        Fault::StopsClock,
+        Fault::DismissesDoubt,
+        Fault::ForgetsRestore,
+    ] {
         let is_noticed =
             |seed: &u64| regrade(fault, true, *seed).is_err_and(|error| error.starts_with("9:"));
         let seed = (0..100).find(is_noticed).unwrap_or_else(|| panic!("{fault:?}"));

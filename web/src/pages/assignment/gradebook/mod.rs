@@ -38,7 +38,7 @@ pub(crate) use changes::ChangeTable;
 use inputs::{Sources, use_importer};
 use results::Results;
 pub(super) use selection::open;
-pub(super) use visit::end_visit;
+pub(super) use visit::note_restore;
 
 #[component]
 pub(super) fn GradebookPage() -> Html {

@@ -8,6 +8,11 @@ use quorate_assignment::{Gradebook, Input, Visit};
 use quorate_core::{Language, tr};
 
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
+use crate::platform::browser::{load_from_storage, save_to_storage};
+
+/// The time of the latest restore, which a reload or another tab must not forget. It is no work of
+/// the user's, so the key lacks the prefix by which `storage.js` keeps a copy.
+const RESTORED_AT: &str = "quorate.restored";
 
 thread_local! {
     static VISIT: RefCell<Visit> = RefCell::default();
@@ -18,13 +23,18 @@ pub(super) fn add(input: &Input, modified: f64) {
     VISIT.with_borrow_mut(|visit| visit.add(input, modified as u64, Date::now() as u64));
 }
 
-/// Ends the freshness of every download.
-pub(in crate::pages::assignment) fn end_visit() {
-    VISIT.take();
+/// Ends the freshness of every download that exists now.
+pub(in crate::pages::assignment) fn note_restore() {
+    let now = Date::now() as u64;
+    VISIT.with_borrow_mut(|visit| visit.note_restore(now));
+    save_to_storage(RESTORED_AT, &now.to_string());
 }
 
 /// See [`Gradebook::set_time`].
 pub(super) fn set_time(gradebook: &mut Gradebook) -> bool {
+    if let Some(time) = load_from_storage(RESTORED_AT).and_then(|text| text.parse().ok()) {
+        VISIT.with_borrow_mut(|visit| visit.note_restore(time));
+    }
     VISIT.with_borrow(|visit| gradebook.set_time(visit, Date::now() as u64))
 }
 

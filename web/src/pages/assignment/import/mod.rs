@@ -292,7 +292,10 @@ pub(super) fn record_versions_of(matches: fn(Key) -> bool) {
 }
 
 fn apply(file: &Rc<Documents>, merged: Merged) -> Report {
-    super::gradebook::end_visit();
+    let mut names = file.keys().map(|key| key.trim_start_matches(keys::RESTORED));
+    if names.any(|name| Key::parse(name).kind == Kind::Decisions) {
+        super::gradebook::note_restore();
+    }
     work_storage::write_all(&merged.changes);
     storage::announce_changes();
     let is_saved = !work_storage::has_unsaved_work();

@@ -14,6 +14,8 @@ const FRESH_MS: u64 = 60 * 60 * 1000;
 pub struct Visit {
     /// When each input was written, by its [hash](Input::hash).
     written: BTreeMap<Hash, u64>,
+    /// When a backup of a gradebook was last restored.
+    restored: Option<u64>,
 }
 
 impl Visit {
@@ -22,9 +24,20 @@ impl Visit {
         self.written.insert(input.hash(), modified.min(now));
     }
 
-    /// Returns the hashes of the inputs that are less than an hour old.
+    /// Ends the freshness of every file that was written up to `time`, even if it is added later.
+    /// A backup cannot show the exports that followed it, so any such file may precede one.
+    pub fn note_restore(&mut self, time: u64) {
+        self.restored = self.restored.max(Some(time));
+    }
+
+    /// Returns the hashes of the inputs that are less than an hour old, and newer than any restore.
     pub(crate) fn recent(&self, now: u64) -> BTreeSet<Hash> {
-        let recent = self.written.iter().filter(|(_, written)| now.abs_diff(**written) < FRESH_MS);
+        // If the clock has been set back, no file could be newer than the restore.
+        let restored = self.restored.filter(|restored| *restored <= now);
+        let is_recent = |written: u64| {
+            now.abs_diff(written) < FRESH_MS && restored.is_none_or(|restored| written > restored)
+        };
+        let recent = self.written.iter().filter(|(_, written)| is_recent(**written));
         recent.map(|(input, _)| *input).collect()
     }
 }
