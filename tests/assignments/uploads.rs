@@ -289,6 +289,30 @@ fn students_whose_comments_must_stay_are_in_a_second_file() {
 }
 
 #[test]
+fn outdated_comment_that_must_stay_is_reported_even_without_new_feedback() {
+    let lost_points = "1,\u{2063}Item 2: 0/2 (Incorrect).\u{2064}";
+    let notes = |course: &mut Course| {
+        let book = course.open();
+        let plan = overwrite_all(&book, Lms::Moodle);
+        (outcome(&plan), plan.preview().notes.concat())
+    };
+
+    // The backup is from before the export that wrote Bo's comment. He now has full marks.
+    let mut course = Course::new(Lms::Moodle);
+    course.download(["", "", ""]).restore().correct_key();
+    assert!(notes(&mut course).1.contains("The feedback for 3 students is left out"));
+    let (written, told) = notes(course.download(["3", lost_points, "0"]));
+    assert_eq!(written, "Ada 1, Bo 3");
+    assert!(told.contains("did not export: Bo."), "{told}");
+
+    // This gradebook has exported Ada's empty feedback, but another has exported a regrade since.
+    let mut course = uploaded(Lms::Moodle);
+    let (written, told) = notes(course.download([lost_points, lost_points, "0"]));
+    assert_eq!(written, "Ada 3");
+    assert!(told.contains("did not export: Ada."), "{told}");
+}
+
+#[test]
 fn upload_option_is_advised_for_a_worksheet_from_before_the_last_export() {
     let mut course = uploaded(Lms::Moodle);
     let book = course.correct_key().open();

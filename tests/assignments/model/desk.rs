@@ -117,8 +117,7 @@ impl Desk {
 
     pub(super) fn export(&mut self) -> Sheet {
         record_decisions(&mut self.saved, salt());
-        let rows = Table::parse(&self.open().to_csv(CsvFormat::Full)).rows;
-        Sheet(rows.into_iter().map(|row| row.cells).collect())
+        Sheet::of(&self.open())
     }
 
     /// Another computer, which has nothing but an export.
@@ -182,6 +181,11 @@ pub(super) fn results(book: &Gradebook) -> Result<Results, String> {
 pub(super) struct Sheet(pub(super) Vec<Vec<String>>);
 
 impl Sheet {
+    pub(super) fn of(book: &Gradebook) -> Self {
+        let rows = Table::parse(&book.to_csv(CsvFormat::Full)).rows;
+        Self(rows.into_iter().map(|row| row.cells).collect())
+    }
+
     /// Returns the cell for a row of the gradebook. An item's title is its number and a period.
     pub(super) fn cell(&mut self, row: usize, title: &str) -> &mut String {
         let is_titled = |cell: &String| {

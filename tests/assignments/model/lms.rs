@@ -4,11 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_assignment::{
-    Decisions, ExportPlan, Gradebook, HeldGrade, HoldReason, Lms, Points, Scaling, Table, Visit,
+    Decisions, ExportPlan, ExportPreview, Gradebook, HeldGrade, HoldReason, Lms, Points, Scaling,
+    Table, Visit,
 };
 
 use super::course::{NAMES, id};
-use super::desk::{Desk, File, Final, results, student_in};
+use super::desk::{Desk, File, Final, Sheet, results, student_in};
 use super::steps::{HOME_HOUR, Sequence};
 use super::{Checked, ensure_same, files};
 
@@ -16,7 +17,9 @@ use super::{Checked, ensure_same, files};
 pub(super) const MAXIMUM: usize = 99;
 const MINUTE: u64 = 60_000;
 /// The marks around Quorate's comments.
-const INVISIBLE: [char; 3] = ['\u{2060}', '\u{2063}', '\u{2064}'];
+const START: char = '\u{2063}';
+const END: char = '\u{2064}';
+const INVISIBLE: [char; 3] = ['\u{2060}', START, END];
 
 /// What has happened to one student's grade and comment in the LMS.
 #[derive(Clone, Default, Debug)]
@@ -166,6 +169,37 @@ impl Server {
         }
         Ok(())
     }
+
+    /// Invariant 14. A held or kept grade is exempt, because its comment may still explain it.
+    fn check_outdated_feedback(
+        &self,
+        book: &Gradebook,
+        preview: &ExportPreview,
+        outcome: &Outcome,
+    ) -> Checked {
+        if self.system != Lms::Moodle {
+            return Ok(());
+        }
+        let mut sheet = Sheet::of(book);
+        let note = preview.notes.iter().find(|note| note.contains("keep their comment in Moodle"));
+        let omitted =
+            || preview.held.iter().chain(&preview.kept).filter(|held| !held.is_overwritten);
+        for (index, row) in book.rows().iter().enumerate() {
+            let Some(student) = student_in(row) else { continue };
+            if row.final_grade().is_none() || omitted().any(|held| held.row == index) {
+                continue;
+            }
+            let Some(exported) = marked_text(self.comment_after(student, outcome)) else {
+                continue;
+            };
+            let is_reported = note.is_some_and(|note| note.contains(&row.name));
+            if !is_reported {
+                let rule = self.about("14: outdated feedback", student);
+                ensure_same(&rule, &exported, sheet.cell(index, "Feedback"))?;
+            }
+        }
+        Ok(())
+    }
 }
 
 /// A student's row in an export.
@@ -207,6 +241,12 @@ fn scaled_grade(result: &Final, factor: f64) -> Option<Points> {
 fn teachers_comment(feedback: &str) -> String {
     let text = feedback.replace(INVISIBLE, "");
     text.split(" / ").next().filter(|part| part.starts_with("Note")).unwrap_or_default().to_owned()
+}
+
+/// The part of a comment that an export has written.
+fn marked_text(comment: &str) -> Option<String> {
+    let (_, rest) = comment.split_once(START)?;
+    Some(rest.split(END).next()?.replace(INVISIBLE, ""))
 }
 
 fn read_export(plan: &ExportPlan<'_>, system: Lms) -> Result<BTreeMap<usize, Upload>, String> {
@@ -412,7 +452,7 @@ impl Sequence {
         Ok(if scaling == Scaling::Scale { MAXIMUM as f64 / total as f64 } else { 1.0 })
     }
 
-    /// Exports to a server, and checks invariants 9 to 13.
+    /// Exports to a server, and checks invariants 9 to 14.
     pub(super) fn export(&mut self, index: usize, kind: Export) -> Checked {
         if kind == Export::AfterDownload {
             self.download(index);
@@ -442,6 +482,7 @@ impl Sequence {
             for (student, result) in &results {
                 server.check_arrival(*student, result, &outcome)?;
             }
+            server.check_outdated_feedback(&book, &plan.preview(), &outcome)?;
         }
 
         if self.fault != Some(Fault::ForgetsExports) {

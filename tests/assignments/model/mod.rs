@@ -18,6 +18,7 @@
 //! 11. A comment that was typed in Moodle stays as it is.
 //! 12. After a fresh download, every other comment of such a grade arrives.
 //! 13. Once the teacher keeps the LMS's grade, it is not held until Quorate's changes.
+//! 14. After a fresh download, the teacher is told if outdated feedback stays with a final grade.
 
 mod course;
 mod desk;

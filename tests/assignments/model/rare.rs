@@ -27,6 +27,13 @@ impl Sequence {
         });
     }
 
+    fn then_export(&mut self, server: usize, kind: Export) {
+        self.then(|sequence| {
+            let checked = sequence.export(server, kind);
+            checked.unwrap_or_else(|error| panic!("{error}\n{}", sequence.log.join("\n")));
+        });
+    }
+
     fn then_decide(&mut self, student: usize, acts: &[Act]) {
         self.then(|sequence| {
             let attempt = sequence.course.counted(student);
@@ -87,6 +94,23 @@ fn clearing_the_override_of_one_namesake_keeps_that_of_the_other() {
     sequence.then(|sequence| sequence.reorder_roster(&[5, 0, 1, 2, 3, 4]));
     sequence.then_decide(5, &[Act::Override(None)]);
     sequence.then(|sequence| sequence.reorder_roster(&[0, 4, 1, 5, 2, 3]));
+}
+
+#[test]
+fn feedback_of_a_lost_export_is_reported_once_there_is_none() {
+    let mut sequence = start(Roster::Worksheet);
+    // This settles the scale before the backup, while the student's grade is not final.
+    sequence.then_export(0, Export::AfterDownload);
+    sequence.then_decide(0, &[Act::Score { question: 0, points: 4 }]);
+    sequence.then_decide(0, &[Act::Score { question: 1, points: 5 }]);
+    let backup = sequence.back_up();
+    sequence.then_export(0, Export::AfterDownload);
+    sequence.has_lost_export = true;
+    sequence.restore(backup);
+    // An override has no feedback. This one leaves the grade as it is, so nothing is held.
+    sequence.then_decide(0, &[Act::Override(Some(9))]);
+    sequence.then_export(0, Export::AfterDownload);
+    assert!(sequence.servers[0].records[0].comment.contains("4/5"));
 }
 
 /// Exports a regrade after the steps that expose a fault, and after a random edit in the LMS.

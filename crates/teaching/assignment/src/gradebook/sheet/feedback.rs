@@ -84,3 +84,9 @@ pub(crate) fn visible(comment: &str) -> String {
 pub(crate) fn fingerprint(comment: &str) -> Hash {
     hash(&visible(comment).replace("&amp;", "&"))
 }
+
+/// True if any export has left text in a comment whose [`fingerprint`] is not `feedback`.
+pub(crate) fn has_other_feedback(comment: &str, feedback: Hash) -> bool {
+    let mut marked = comment.split(START).skip(1).filter_map(|piece| piece.split(END).next());
+    marked.any(|text| fingerprint(text) != feedback)
+}

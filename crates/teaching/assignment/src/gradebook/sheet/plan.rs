@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use super::feedback::fingerprint;
+use super::feedback::{fingerprint, has_other_feedback};
 use super::lms_errors::Listed;
 use crate::ancestry::{Hash, hash};
 use crate::gradebook::grade::book::Gradebook;
@@ -99,27 +99,30 @@ impl PlannedRow<'_> {
     fn comment_action(&self, feedback: Hash) -> CommentAction {
         let blank = fingerprint("");
         let recorded = self.last.map(|last| last.feedback).filter(|recorded| *recorded != 0);
-        let is_delivered = recorded.unwrap_or(blank) == feedback;
+        let is_exported = recorded == Some(feedback);
         let is_shown = self.is_informative && !self.entry.hides_comment;
         let shown = is_shown.then(|| fingerprint(&self.entry.comment));
+        let is_foreign = is_shown && shown != Some(blank) && shown != recorded;
 
-        let is_replaceable = self.is_fresh && is_shown && [Some(blank), recorded].contains(&shown);
-        if !is_replaceable {
-            return if is_delivered || shown == Some(feedback) {
+        match shown {
+            // Equal text that was not exported from here may have links that a download omits.
+            _ if shown == Some(feedback) && (is_foreign || !self.is_fresh) => CommentAction::Leave,
+            _ if shown == Some(feedback) => CommentAction::Optional,
+            // A teacher has edited the current feedback, and so knows it.
+            _ if is_foreign
+                && is_exported
+                && !has_other_feedback(&self.entry.comment, feedback) =>
+            {
                 CommentAction::Leave
-            } else if self.is_fresh && is_shown {
-                CommentAction::Foreign
-            } else {
-                CommentAction::Unseen
-            };
-        }
-        if shown == Some(feedback) {
-            CommentAction::Optional
-        } else if is_delivered && !self.entry.grade.is_empty() {
+            }
+            // The text may explain an earlier grade, so it matters even if the feedback is empty.
+            _ if is_foreign && self.is_fresh => CommentAction::Foreign,
+            _ if is_foreign => CommentAction::Unseen,
             // The grade has arrived, so a teacher has deleted the feedback that came with it.
-            CommentAction::Leave
-        } else {
-            CommentAction::Write
+            Some(_) if is_exported && !self.entry.grade.is_empty() => CommentAction::Leave,
+            Some(_) if self.is_fresh => CommentAction::Write,
+            _ if recorded.unwrap_or(blank) == feedback => CommentAction::Leave,
+            _ => CommentAction::Unseen,
         }
     }
 }

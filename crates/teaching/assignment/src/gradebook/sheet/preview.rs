@@ -305,7 +305,12 @@ impl ExportPlan<'_> {
             is_current && row.grade.is_some()
         });
         let mut notes = Vec::new();
-        let count = graded.clone().filter(|row| row.comment == CommentAction::Unseen).count();
+        // An export that the log lacks may have left a comment that no old download shows.
+        let is_unseen = |row: &&PlannedRow<'_>| {
+            row.comment == CommentAction::Unseen
+                || (row.is_overwritten && !row.is_fresh && self.log.doubt.is_some())
+        };
+        let count = graded.clone().filter(is_unseen).count();
         if count > 0 {
             notes.push(tr!(
                 language,
