@@ -304,6 +304,10 @@ impl Sequence {
     pub(super) fn edit_in_lms(&mut self, server: usize) {
         let student = self.dice.below(NAMES.len());
         let grade = self.dice.pick(&[None, Some(0), Some(1), Some(2), Some(50)]).map(Points::whole);
+        self.enter_in_lms(server, student, grade);
+    }
+
+    pub(super) fn enter_in_lms(&mut self, server: usize, student: usize, grade: Option<Points>) {
         self.log.push(format!("in LMS {server}, student {student} gets {grade:?}"));
         self.course.graded_in_lms.insert(student);
         let record = self.servers[server].change(student);

@@ -1,8 +1,10 @@
 //! Cases that few random sequences reach.
 
+use quorate_assignment::{Lms, Points};
+
 use super::super::classes::Dice;
 use super::course::{Act, Decision, id};
-use super::lms::{Export, Fault};
+use super::lms::{Export, Fault, Server};
 use super::steps::{Edit, QuestionKind, Roster, Sequence};
 use super::{Checked, OTHER_CHECKS};
 
@@ -111,6 +113,25 @@ fn feedback_of_a_lost_export_is_reported_once_there_is_none() {
     sequence.then_decide(0, &[Act::Override(Some(9))]);
     sequence.then_export(0, Export::AfterDownload);
     assert!(sequence.servers[0].records[0].comment.contains("4/5"));
+}
+
+#[test]
+fn download_of_one_lms_does_not_vouch_for_the_other() {
+    const CANVAS: usize = 0;
+    const MOODLE: usize = 1;
+    for (edited, downloaded) in [(MOODLE, CANVAS), (CANVAS, MOODLE)] {
+        let mut sequence = start(Roster::Correct);
+        sequence.servers.push(Server::new(Lms::Moodle));
+        sequence.then_decide(0, &[Act::Override(Some(3))]);
+        sequence.then_export(CANVAS, Export::AfterDownload);
+        sequence.then_export(MOODLE, Export::AfterDownload);
+
+        // The other LMS still has the exported grade, as if nobody had corrected it.
+        sequence.enter_in_lms(edited, 0, Some(Points::whole(50)));
+        sequence.download(downloaded);
+        sequence.then_decide(0, &[Act::Override(Some(4))]);
+        sequence.then_export(edited, Export::Uploaded);
+    }
 }
 
 /// Exports a regrade after the steps that expose a fault, and after a random edit in the LMS.
