@@ -192,30 +192,37 @@ pub(super) fn differences(preview: &ExportPreview) -> Vec<String> {
     changes.chain(held).collect()
 }
 
-/// Prints the preview on standard error, with the options that settle what is open.
-pub(super) fn report(gradebook: &Gradebook, preview: &ExportPreview) {
-    let mut preview = preview.clone();
-    let counts = preview.text();
-    // One warning covers the zeros that nothing but missing work has caused.
-    let is_zero = |held: &mut HeldGrade| {
+/// Separates the held zeros that nothing but missing work has caused, because one warning covers
+/// them all. Returns their students, and the rest of the preview.
+fn split_off_absent(
+    gradebook: &Gradebook,
+    preview: &ExportPreview,
+) -> (Vec<String>, ExportPreview) {
+    let is_unseen_absence = |held: &mut HeldGrade| {
         let is_open = held.reason == HoldReason::Unseen && !held.is_overwritten;
         is_open && held.exported.is_none() && gradebook.rows()[held.row].is_absent()
     };
-    let zeros = preview.held.extract_if(.., is_zero);
-    let zeros =
-        Vec::from_iter(zeros.map(|held| format!("{} {}", held.name, held.id).trim().to_owned()));
-    if !zeros.is_empty() {
+    let mut rest = preview.clone();
+    let absent = rest.held.extract_if(.., is_unseen_absence);
+    let students = absent.map(|held| format!("{} {}", held.name, held.id).trim().to_owned());
+    (students.collect(), rest)
+}
+
+/// Prints the preview on standard error, with the options that settle what is open.
+pub(super) fn report(gradebook: &Gradebook, preview: &ExportPreview) {
+    let (absent, rest) = split_off_absent(gradebook, preview);
+    if !absent.is_empty() {
         warning(&tr!(
             language(),
             "No submission, but the export omits the 0, because no fresh download shows that the \
              LMS has no grade: {students}. Add a fresh download, or name each student in \
              --overwrite.",
-            students = zeros.join(tr!(language(), "; "))
+            students = absent.join(tr!(language(), "; "))
         ));
     }
 
-    differences(&preview).iter().chain(&preview.doubt).for_each(|text| warning(text));
-    if preview.held_count() > 0 {
+    differences(&rest).iter().chain(&rest.doubt).for_each(|text| warning(text));
+    if rest.held_count() > 0 {
         warning(tr!(
             language(),
             "The export omits held grades. Pass a download that is less than an hour old, and your \
@@ -223,7 +230,7 @@ pub(super) fn report(gradebook: &Gradebook, preview: &ExportPreview) {
              STUDENT, or --overwrite all."
         ));
     }
-    note(&counts.render(language()));
+    note(&preview.text().render(language()));
     preview.notes.iter().for_each(|text| note(text));
     if preview.rows > 0 {
         note(tr!(language(), "Keep this file, and pass it to --exported in every later export."));

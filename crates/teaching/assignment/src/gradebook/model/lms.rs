@@ -65,7 +65,7 @@ pub(crate) struct Download {
 }
 
 /// The [recency](LmsEntry::recency) of a download that no export has followed.
-pub(crate) const LATEST: u32 = u32::MAX;
+const LATEST: u32 = u32::MAX;
 
 /// Whether a table has a column for this assignment's grades.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
@@ -94,6 +94,16 @@ impl LmsEntry {
             Some(download) => log.outdated.get(&download.hash).copied().unwrap_or(LATEST),
             None => 0,
         }
+    }
+
+    /// The entry's download, unless an export has followed it.
+    pub(crate) fn latest_download(&self, log: &ExportLog) -> Option<Download> {
+        self.download.filter(|_| self.recency(log) == LATEST)
+    }
+
+    /// True if the entry was downloaded after the export with this number.
+    pub(crate) fn follows_export(&self, number: u32, log: &ExportLog) -> bool {
+        self.recency(log) > number
     }
 
     /// Combines one student's rows. A newer Moodle worksheet replaces an older one, and a download

@@ -264,15 +264,20 @@ fn gradebook_columns(titles: &[String], assignment: &str) -> (Vec<usize>, Vec<us
     (if points.is_empty() { grades } else { points }, comments)
 }
 
-/// Returns the input columns in which an LMS keeps the grades, and those for its comments.
-pub(crate) fn own_columns(titles: &[String], rows: &[Row], assignment: &str) -> [Vec<usize>; 2] {
+/// The input columns in which an LMS keeps an assignment's results, in a worksheet or a gradebook.
+pub(crate) struct LmsColumns {
+    pub(crate) grades: Vec<usize>,
+    pub(crate) comments: Vec<usize>,
+}
+
+pub(crate) fn lms_columns(titles: &[String], rows: &[Row], assignment: &str) -> LmsColumns {
     let (mut grades, mut comments) = gradebook_columns(titles, assignment);
     // A form's question can have the assignment's title too.
     let has_link = |cell: &str| cell.contains("://") || Document::detect(cell).is_some();
     grades.retain(|&column| !rows.iter().any(|row| has_link(&row.cells[column])));
     grades.extend(find_all(titles, GRADE_TITLES));
     comments.extend(find_all(titles, COMMENT_TITLES));
-    [grades, comments]
+    LmsColumns { grades, comments }
 }
 
 /// Decodes the entities that remain in the comments of a Moodle gradebook, unlike in a worksheet.

@@ -17,7 +17,7 @@ use crate::gradebook::model::exports::{EXPORT_LOG, SCALING};
 use crate::gradebook::model::row::{Mark, MarkStatus, Row, RowStatus};
 use crate::gradebook::model::subject::ASSUMED_POINTS;
 use crate::gradebook::model::titles::DECISION_COLUMNS;
-use crate::gradebook::read::lms::own_columns;
+use crate::gradebook::read::lms::lms_columns;
 use crate::gradebook::store::stored::SavedDecisions;
 use crate::points::Points;
 use crate::table::{fold_title, input_title, write_csv};
@@ -162,7 +162,7 @@ impl Gradebook {
         let mut saved = SavedDecisions::parse(&self.decisions);
         saved.record(Salt::default());
         let identifying = columns_to_record(&self.columns, &self.rows);
-        let lms_columns = own_columns(&self.columns, &self.rows, self.title());
+        let lms = lms_columns(&self.columns, &self.rows, self.title());
         let name_title = fold_title(tr!(self.language, "Student name"));
         let records = self.rows.iter().map(|row| {
             let is_pending = row.needs_scoring();
@@ -193,7 +193,7 @@ impl Gradebook {
                 decisions: DECISION_COLUMNS.iter().map(|(it, _)| self.decided(row, *it)).collect(),
                 identifying: [name].into_iter().chain(identifying.iter().map(titled)).collect(),
                 possibly_identifying: Vec::new(),
-                lms: lms_columns.each_ref().map(|kind| kind.iter().map(titled).collect()),
+                lms: [&lms.grades, &lms.comments].map(|kind| kind.iter().map(titled).collect()),
             };
             record.extend([self.submitted_link(row), final_grade(row)]);
             record.extend_from_slice(&cells.decisions);

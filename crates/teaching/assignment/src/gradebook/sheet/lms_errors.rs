@@ -29,7 +29,8 @@ pub(crate) struct Listed {
     pub(crate) maximum: String,
     pub(crate) other_maximum: Option<OtherMaximum>,
     /// The title of the grade column in Canvas, which ends with the assignment's number.
-    pub(crate) title: String,
+    /// It is empty without a Canvas gradebook, and lists each title if several columns match.
+    pub(crate) column_title: String,
     /// True if a Canvas gradebook has assignments, but not this one.
     lacks_column: bool,
     hides_grades: bool,
@@ -57,7 +58,7 @@ impl Listed {
         Self {
             maximum,
             other_maximum,
-            title: join(entries.iter().map(|entry| &entry.title)),
+            column_title: join(entries.iter().map(|entry| &entry.title)),
             lacks_column: entries.iter().any(lacks_column),
             hides_grades: entries.iter().any(|entry| entry.hides_grade),
         }
@@ -119,26 +120,29 @@ impl Listed {
         }
     }
 
-    /// Canvas finds a column's assignment by a number in parentheses, or else by its exact title.
+    /// True if `column_title` is a list. The assignment's title may contain the separator too.
+    fn has_several_columns(&self, assignment_title: &str) -> bool {
+        self.column_title.matches(SEPARATOR).count() > assignment_title.matches(SEPARATOR).count()
+    }
+
     fn canvas_error(&self, book: &Gradebook) -> Option<String> {
         let language = book.language;
         let title = book.title();
-        let suffix = title.strip_suffix(')').and_then(|title| title.rsplit_once('('));
-        let has_number = suffix.is_some_and(|(_, number)| number.parse::<u64>().is_ok());
-        let exported = if self.title.is_empty() { title } else { &self.title };
+        let knows_column = !self.column_title.is_empty();
+        let exported_title = if knows_column { &self.column_title } else { title };
 
-        if let Some(words) = CANVAS_TOTALS.iter().find(|words| exported.contains(*words)) {
+        if let Some(words) = CANVAS_TOTALS.iter().find(|words| exported_title.contains(*words)) {
             Some(tr!(
                 language,
                 "Canvas skips a column whose title contains “{words}”. Rename the assignment in \
                  Canvas and in its definition, and keep its id."
             ))
-        } else if self.title.matches(SEPARATOR).count() > title.matches(SEPARATOR).count() {
+        } else if self.has_several_columns(title) {
             Some(tr!(
                 language,
                 "Several Canvas columns have this assignment's title: {titles}. Use a \
                  download that has only one of them.",
-                titles = excerpt(&self.title)
+                titles = excerpt(&self.column_title)
             ))
         } else if self.hides_grades {
             let text = tr!(
@@ -153,7 +157,7 @@ impl Listed {
                 "The Canvas gradebook has no column for “{title}”, so Canvas would create a new \
                  assignment. Use this title in Canvas, and add a fresh download."
             ))
-        } else if self.title.is_empty() && (has_number || escape_formulas(title) != title) {
+        } else if !knows_column && !canvas_finds(title) {
             Some(tr!(
                 language,
                 "Canvas would not find the assignment by the title “{title}”. Add a download of \
@@ -163,4 +167,13 @@ impl Listed {
             None
         }
     }
+}
+
+/// True if Canvas finds an assignment by a column that has only its title. Canvas takes a final
+/// number in parentheses for the assignment's ID, and otherwise needs the exact title, which the
+/// export changes if it resembles a formula.
+fn canvas_finds(title: &str) -> bool {
+    let suffix = title.strip_suffix(')').and_then(|title| title.rsplit_once('('));
+    let has_number = suffix.is_some_and(|(_, number)| number.parse::<u64>().is_ok());
+    !has_number && escape_formulas(title) == title
 }

@@ -19,7 +19,7 @@ use crate::gradebook::read::columns::{
     COMMENT_TITLES, GRADE_TITLES, find_all, lms_sender, participant_column,
 };
 use crate::gradebook::read::input::Input;
-use crate::gradebook::read::lms::{own_columns, unescape_html};
+use crate::gradebook::read::lms::{lms_columns, unescape_html};
 use crate::points::Points;
 use crate::table::write_csv;
 
@@ -79,40 +79,44 @@ impl ExportPlan<'_> {
 
     fn moodle_records(&self, part: &Part<'_>) -> Vec<Vec<String>> {
         let book = self.book;
-        let is_worksheet = participant_column(&book.columns).is_some();
-        let grades = find_all(&book.columns, GRADE_TITLES);
-        let [_, mut comments] = own_columns(&book.columns, &book.rows, book.title());
-
-        let mut records = vec![book.header(book.titles(&MOODLE_COLUMNS))];
-        for (planned, grade) in &part.rows {
-            let grade = match *grade {
-                Points::ZERO if is_worksheet => WORKSHEET_ZERO.to_owned(),
-                _ => grade.to_string(),
-            };
-            let feedback = to_html(&book.feedback(planned.row));
-            let mut record = planned.cells(&book.columns);
-            if is_worksheet {
-                grades.iter().for_each(|&column| record[column].clone_from(&grade));
-                for column in find_all(&book.columns, COMMENT_TITLES) {
-                    // Moodle's download drops the tag, but keeps the line feed.
-                    record[column] = feedback.replace('\n', "<br>\n");
-                }
-            }
-            // This column is for Moodle's grade import, which adds the `<br>` tags itself.
-            record.extend([planned.row.student_id.clone(), grade, feedback]);
-            records.push(record);
-        }
+        let header = book.header(book.titles(&MOODLE_COLUMNS));
+        let feedback_column = header.len() - 1;
+        let mut records = vec![header];
+        records
+            .extend(part.rows.iter().map(|(planned, grade)| self.moodle_record(planned, *grade)));
 
         if !part.has_comments {
-            comments.push(records[0].len() - 1);
-            for record in &mut records {
-                let cells = std::mem::take(record).into_iter().enumerate();
-                record.extend(
-                    cells.filter(|(column, _)| !comments.contains(column)).map(|(_, cell)| cell),
-                );
-            }
+            let mut comments = lms_columns(&book.columns, &book.rows, book.title()).comments;
+            comments.push(feedback_column);
+            remove_columns(&mut records, &comments);
         }
         records
+    }
+
+    /// Returns a student's input cells, followed by those under [`MOODLE_COLUMNS`].
+    fn moodle_record(&self, planned: &PlannedRow<'_>, grade: Points) -> Vec<String> {
+        let columns = &self.book.columns;
+        let is_worksheet = participant_column(columns).is_some();
+        let grade = match grade {
+            Points::ZERO if is_worksheet => WORKSHEET_ZERO.to_owned(),
+            _ => grade.to_string(),
+        };
+        let feedback = to_html(&self.book.feedback(planned.row));
+
+        // Moodle reads an uploaded worksheet from its own columns.
+        let mut record = planned.cells(columns);
+        if is_worksheet {
+            for column in find_all(columns, GRADE_TITLES) {
+                record[column].clone_from(&grade);
+            }
+            for column in find_all(columns, COMMENT_TITLES) {
+                // Moodle's download drops the tag, but keeps the line feed.
+                record[column] = feedback.replace('\n', "<br>\n");
+            }
+        }
+        // The added columns are for Moodle's grade import, which adds the `<br>` tags itself.
+        record.extend([planned.row.student_id.clone(), grade, feedback]);
+        record
     }
 
     fn canvas_records(&self, part: &Part<'_>) -> Vec<Vec<String>> {
@@ -126,7 +130,11 @@ impl ExportPlan<'_> {
         };
 
         let maximum = self.other_maximum().map_or(book.total(), |maximum| maximum.lms);
-        let title = if self.listed.title.is_empty() { book.title() } else { &self.listed.title };
+        let title = if self.listed.column_title.is_empty() {
+            book.title()
+        } else {
+            &self.listed.column_title
+        };
         let mut records = vec![
             record(CANVAS_COLUMNS, title.to_owned()),
             record([POINTS_POSSIBLE, "", "", "", ""], maximum.to_string()),
@@ -202,6 +210,13 @@ impl Gradebook {
         self.restore(changes);
         while self.step() {}
         Ok(())
+    }
+}
+
+fn remove_columns(records: &mut [Vec<String>], columns: &[usize]) {
+    for record in records {
+        let cells = std::mem::take(record).into_iter().enumerate();
+        record.extend(cells.filter(|(column, _)| !columns.contains(column)).map(|(_, cell)| cell));
     }
 }
 

@@ -16,7 +16,7 @@ use crate::ancestry::{Hash, hash};
 use crate::gradebook::grade::book::Gradebook;
 use crate::gradebook::model::decisions::{Decision, Decisions, Ruling};
 use crate::gradebook::model::exports::{ExportLog, Exported, Lms, OtherMaximum, Scaling};
-use crate::gradebook::model::lms::{GradeColumn, LATEST, LmsEntry, is_points};
+use crate::gradebook::model::lms::{Download, GradeColumn, LmsEntry, is_points};
 use crate::gradebook::model::row::Row;
 use crate::gradebook::model::subject::{Subject, Target, Topic};
 use crate::gradebook::store::folder::Filed;
@@ -62,6 +62,23 @@ pub(crate) enum CommentAction {
     Foreign,
 }
 
+/// What is known of a student's grade in the LMS, compared with Quorate's.
+enum LmsState {
+    /// It needs neither a grade nor a comment.
+    UpToDate,
+    /// A fresh download shows no edit that an export would take back.
+    Replaceable,
+    /// No download shows an edit, but none is fresh.
+    Unknown,
+    Conflict(HoldReason),
+}
+
+/// What one LMS's downloads say about a student.
+struct Downloaded {
+    entry: LmsEntry,
+    is_fresh: bool,
+}
+
 pub(crate) struct PlannedRow<'a> {
     pub(crate) row: &'a Row,
     /// What this LMS's downloads say about the student.
@@ -93,6 +110,50 @@ impl PlannedRow<'_> {
             newest.copy_to(columns, &mut cells);
         }
         cells
+    }
+
+    /// True if the LMS has this grade, according to a download or else to the last export.
+    fn lms_has(&self, grade: Points) -> bool {
+        if self.is_informative {
+            is_points(&self.entry.grade, grade)
+        } else {
+            self.last_grade() == Some(grade)
+        }
+    }
+
+    fn last_grade(&self) -> Option<Points> {
+        self.last?.grade
+    }
+
+    fn lms_state(&self, grade: Points) -> LmsState {
+        if self.entry.is_locked {
+            return LmsState::Conflict(HoldReason::Locked);
+        }
+        if self.lms_has(grade) && self.comment != CommentAction::Write {
+            return LmsState::UpToDate;
+        }
+        match self.edit_in_lms(grade) {
+            Some(reason) => LmsState::Conflict(reason),
+            None if self.is_fresh => LmsState::Replaceable,
+            None => LmsState::Unknown,
+        }
+    }
+
+    /// Returns the edit that a download shows, and that writing `grade` would take back.
+    fn edit_in_lms(&self, grade: Points) -> Option<HoldReason> {
+        if !self.is_informative {
+            return None;
+        }
+        // Two downloads disagree, so the LMS may have either grade.
+        if self.entry.may_be_cleared {
+            return Some(HoldReason::Differs);
+        }
+        let shown = &self.entry.grade;
+        if shown.is_empty() {
+            return self.last.is_some().then_some(HoldReason::Cleared);
+        }
+        let is_exported = self.last_grade().is_some_and(|last| is_points(shown, last));
+        if is_exported || is_points(shown, grade) { None } else { Some(HoldReason::Differs) }
     }
 
     /// Compares the [`fingerprint`] of Quorate's feedback with the comment in Moodle.
@@ -178,31 +239,39 @@ impl Gradebook {
         self.exportable_rows().find_map(|row| row.lms.system).unwrap_or(Lms::Moodle)
     }
 
-    /// Returns a row whose action is yet to be decided.
-    fn plan_row<'a>(&self, row: &'a Row, lms: Lms, log: &ExportLog) -> PlannedRow<'a> {
+    /// Merges a student's rows in the downloads from one LMS.
+    fn downloaded(&self, row: &Row, lms: Lms, log: &ExportLog) -> Downloaded {
         let entries = row.lms_entries.iter().filter_map(|entry| self.entries[*entry].lms.as_ref());
         let mut entries = Vec::from_iter(entries);
         entries.retain(|entry| entry.system.is_none_or(|system| system == lms));
-        let is_fresh = |entry: &&LmsEntry| {
-            entry.system == Some(lms)
-                && entry.recency(log) == LATEST
-                && entry.download.is_some_and(|download| self.recent.contains(&download.input))
-        };
-        let position = |entry: &LmsEntry| entry.download.map(|download| download.position);
-        let first_fresh = entries.iter().copied().filter(is_fresh).filter_map(position).min();
-        if first_fresh.is_some() {
-            // A fresh download replaces the older ones. After a reload, it can have a newer one.
-            entries.retain(|entry| entry.recency(log) == LATEST && position(entry) >= first_fresh);
-        }
 
-        let entry = LmsEntry::merge(&entries, log);
+        let fresh = entries.iter().filter_map(|entry| self.fresh_download(entry, lms, log));
+        let Some(first_fresh) = fresh.map(|download| download.position).min() else {
+            return Downloaded { entry: LmsEntry::merge(&entries, log), is_fresh: false };
+        };
+        // A fresh download replaces those that were added before it. One that was added after it
+        // stays even if it is not fresh: after a reload, the teacher may add only the older again.
+        entries.retain(|entry| {
+            entry.latest_download(log).is_some_and(|download| download.position >= first_fresh)
+        });
+        Downloaded { entry: LmsEntry::merge(&entries, log), is_fresh: true }
+    }
+
+    fn fresh_download(&self, entry: &LmsEntry, lms: Lms, log: &ExportLog) -> Option<Download> {
+        let download = entry.latest_download(log)?;
+        (entry.system == Some(lms) && self.recent.contains(&download.input)).then_some(download)
+    }
+
+    /// Returns a row whose action is yet to be decided.
+    fn plan_row<'a>(&self, row: &'a Row, lms: Lms, log: &ExportLog) -> PlannedRow<'a> {
+        let Downloaded { entry, is_fresh } = self.downloaded(row, lms, log);
         let last = self.last_exported(row, lms);
         let is_informative = entry.column == GradeColumn::Found
-            && last.is_none_or(|last| entry.recency(log) > last.number);
+            && last.is_none_or(|last| entry.follows_export(last.number, log));
         let mut planned = PlannedRow {
             row,
             entry,
-            is_fresh: first_fresh.is_some(),
+            is_fresh,
             is_informative,
             grade: row.final_grade(),
             last,
@@ -270,37 +339,31 @@ impl ExportPlan<'_> {
     }
 
     fn classify(&self, planned: &PlannedRow<'_>) -> Action {
-        let PlannedRow { row, entry, last, .. } = planned;
+        let PlannedRow { row, entry, .. } = planned;
         let Some(grade) = planned.grade.filter(|_| !entry.is_unassigned()) else {
             return if row.is_excused { Action::Skip } else { Action::Withhold };
         };
-        let shown = planned.is_informative.then_some(entry.grade.as_str());
-        let exported = last.and_then(|last| last.grade);
-        let is_equal = shown.map_or(exported == Some(grade), |shown| is_points(shown, grade));
-        let reason = match shown {
-            _ if entry.is_locked => HoldReason::Locked,
-            _ if is_equal && planned.comment != CommentAction::Write => return Action::Skip,
-            Some(_) if entry.may_be_cleared => HoldReason::Differs,
-            Some("") if last.is_some() => HoldReason::Cleared,
-            Some("") | None => HoldReason::Unseen,
-            Some(shown) if is_equal || exported.is_some_and(|last| is_points(shown, last)) => {
-                HoldReason::Unseen
-            }
-            Some(_) => HoldReason::Differs,
-        };
-        let mut kept = self.book.filed_for(row, Topic::Kept, self.lms);
-        let is_kept = kept
-            .any(|filed| !filed.is_doubtful && is_points(filed.text(&self.book.decisions), grade));
-
-        match reason {
-            HoldReason::Unseen if is_kept && !is_equal && planned.is_fresh => {
+        let is_kept = self.is_kept(row, grade);
+        match planned.lms_state(grade) {
+            LmsState::UpToDate => Action::Skip,
+            // The teacher's choice stands even if the LMS is back at the exported grade.
+            LmsState::Replaceable if is_kept && !planned.lms_has(grade) => {
                 Action::Keep(HoldReason::Differs)
             }
-            HoldReason::Unseen if planned.is_fresh => Action::Write,
-            _ if is_kept => Action::Keep(reason),
-            HoldReason::Unseen if self.is_new(planned) && self.log.doubt.is_none() => Action::Write,
-            _ => Action::Hold(reason),
+            LmsState::Replaceable => Action::Write,
+            LmsState::Unknown if is_kept => Action::Keep(HoldReason::Unseen),
+            // A student's first grade needs no download, unless the log may lack an export.
+            LmsState::Unknown if self.is_new(planned) && self.log.doubt.is_none() => Action::Write,
+            LmsState::Unknown => Action::Hold(HoldReason::Unseen),
+            LmsState::Conflict(reason) if is_kept => Action::Keep(reason),
+            LmsState::Conflict(reason) => Action::Hold(reason),
         }
+    }
+
+    /// True if the teacher has chosen the LMS's grade over this one.
+    fn is_kept(&self, row: &Row, grade: Points) -> bool {
+        let mut kept = self.book.filed_for(row, Topic::Kept, self.lms);
+        kept.any(|filed| !filed.is_doubtful && is_points(filed.text(&self.book.decisions), grade))
     }
 
     /// True if the LMS is unlikely to have a grade, provided that the log has every export.

@@ -336,7 +336,6 @@ impl ExportPlan<'_> {
 
     fn upload_notes(&self) -> Vec<String> {
         let language = self.book.language;
-        let columns = &self.book.columns;
         let written = || self.written().map(|(planned, _)| planned);
         let mut notes = Vec::new();
         if self.file_count() > 1 {
@@ -356,12 +355,7 @@ impl ExportPlan<'_> {
         }
 
         // The option turns off Moodle's own protection against edits since the download.
-        let is_rejected = |row: &&PlannedRow<'_>| {
-            let predates_own_export = row.last.is_some() && !row.is_informative;
-            (predates_own_export && participant_column(columns).is_some())
-                || has_unreadable_date(columns, &row.cells(columns))
-        };
-        if let Some(students) = self.names(written().filter(is_rejected)) {
+        if let Some(students) = self.names(written().filter(|row| self.seems_outdated(row))) {
             // The option is quoted from Moodle's language packs.
             notes.push(tr!(
                 language,
@@ -371,6 +365,15 @@ impl ExportPlan<'_> {
             ));
         }
         notes
+    }
+
+    /// True if Moodle would skip a worksheet's row, because its own record seems to be newer.
+    fn seems_outdated(&self, row: &PlannedRow<'_>) -> bool {
+        let columns = &self.book.columns;
+        let is_worksheet = participant_column(columns).is_some();
+        // The row repeats the download's date, and the last upload has moved Moodle's past it.
+        let predates_last_export = row.last.is_some() && !row.is_informative;
+        (is_worksheet && predates_last_export) || has_unreadable_date(columns, &row.cells(columns))
     }
 }
 
