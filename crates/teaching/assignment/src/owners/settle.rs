@@ -6,6 +6,9 @@ use super::{Owners, Parcel, Student, assignments, is_id, parcel, students_in};
 use crate::backup::Documents;
 use crate::backup::keys::{self, Key, Owner, Space};
 
+/// The space of the documents that have plain keys.
+const FIRST_SPACE: Space = 0;
+
 /// An element of [`keys::OLD_PARCELS`].
 #[derive(Deserialize)]
 struct OldParcel {
@@ -74,33 +77,40 @@ impl Owners {
 
     /// A parcel from `storage.js` can have anyone's documents, in spaces whose numbers have been
     /// given out again. Only the parcel's own list of students tells whose they are.
-    fn take_students_documents(&mut self, Parcel { key, documents }: Parcel) {
+    fn take_students_documents(&mut self, parcel: Parcel) {
         let is_teachers = |(key, _): &(String, String)| Key::parse(key).owner == Owner::Teacher;
         let (teachers, others): (Documents, Documents) =
-            documents.into_iter().partition(is_teachers);
+            parcel.documents.into_iter().partition(is_teachers);
         if others.is_empty() {
             return;
         }
         if teachers.is_empty() {
-            self.shared.remove(&key);
+            self.shared.remove(&parcel.key);
         } else {
-            self.shared.insert(key, parcel::write(&teachers));
+            self.shared.insert(parcel.key, parcel::write(&teachers));
         }
+        self.absorb(Self::read(others, FIRST_SPACE));
+    }
 
-        let mut earlier = Self::read(others, 0);
+    /// Takes over what the storage had before it was cleared.
+    fn absorb(&mut self, mut earlier: Self) {
         earlier.split_old_parcels();
+        // That list has the earlier numbers of the spaces, so its students are added one by one.
         earlier.shared.remove(keys::STUDENTS);
         for (key, text) in earlier.shared {
             self.shared.entry(key).or_insert(text);
         }
+
+        // The loop adds students, so this must be known before.
         let has_no_ids = self.students.is_empty() && earlier.students.is_empty();
         for (space, documents) in earlier.spaces {
-            match earlier.students.owner(space) {
-                Some(student) => self.give(student.clone(), documents),
-                None if has_no_ids && space == 0 && students_in(&documents).is_empty() => {
-                    self.deliver(self.here, documents);
-                }
-                None => self.distribute(documents),
+            if let Some(student) = earlier.students.owner(space) {
+                self.give(student.clone(), documents);
+            } else if has_no_ids && space == FIRST_SPACE && students_in(&documents).is_empty() {
+                // No ID has ever been entered, so nothing suggests that the browser has two users.
+                self.deliver(self.here, documents);
+            } else {
+                self.distribute(documents);
             }
         }
     }

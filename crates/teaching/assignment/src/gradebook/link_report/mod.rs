@@ -36,11 +36,18 @@ pub struct LinkReport {
     rows: Vec<LinkResult>,
     graded_rows: usize,
     books: Vec<ExerciseBook>,
-    /// For each row that can be graded, the index of its book and of its row there.
-    places: BTreeMap<usize, (usize, usize)>,
+    /// Where each result that can be graded is, by its index.
+    places: BTreeMap<usize, Place>,
     /// Maps each solution's trace digest to the line of its first occurrence.
     first_lines: BTreeMap<u64, usize>,
     language: Language,
+}
+
+/// The index of an [`ExerciseBook`], and of a row in its gradebook.
+#[derive(Clone, Copy)]
+struct Place {
+    book: usize,
+    row: usize,
 }
 
 /// The links to one exercise.
@@ -71,22 +78,17 @@ impl LinkReport {
         let LinkList { columns, name_columns, warnings, header_line, mut rows } =
             LinkList::read(content, catalog, language);
         let mut exercises = BTreeMap::new();
-        for (index, row) in rows.iter_mut().enumerate() {
-            if let Err(error) = add_link(&mut exercises, (index, row), reference, catalog, language)
+        for (index, result) in rows.iter_mut().enumerate() {
+            if let Err(error) =
+                add_link(&mut exercises, index, result, reference, catalog, language)
             {
-                row.reason = error.render(language);
+                result.reason = error.render(language);
             }
         }
         let books =
             exercises.into_values().map(|links| ExerciseBook::new(links, catalog, language));
         let books = Vec::from_iter(books);
-
-        let mut places = BTreeMap::new();
-        for (book, ExerciseBook { gradebook, results, .. }) in books.iter().enumerate() {
-            for (row, entry) in gradebook.rows.iter().map(|row| row.entry).enumerate() {
-                places.extend(entry.map(|entry| (results[entry], (book, row))));
-            }
-        }
+        let places = places(&books);
         Self {
             columns,
             name_columns,
@@ -141,7 +143,7 @@ impl LinkReport {
         self.grade_row(self.graded_rows);
         self.graded_rows += 1;
         if self.graded_rows == self.rows.len() {
-            for (&index, &(book, row)) in &self.places {
+            for (&index, &Place { book, row }) in &self.places {
                 let original = self.books[book].original(row);
                 self.rows[index].copy_of = original.map(|other| self.rows[other].line);
             }
@@ -157,7 +159,7 @@ impl LinkReport {
     }
 
     fn grade_row(&mut self, index: usize) {
-        let Some(&(book, position)) = self.places.get(&index) else { return };
+        let Some(&Place { book, row: position }) = self.places.get(&index) else { return };
         let ExerciseBook { material, gradebook, .. } = &mut self.books[book];
         while gradebook.progress().0 <= position && gradebook.step() {}
         let Some(scored) = gradebook.scored(position).first() else { return };
@@ -204,28 +206,34 @@ impl ExerciseBook {
     }
 }
 
-/// Adds a row's link to the solutions of its exercise.
+fn places(books: &[ExerciseBook]) -> BTreeMap<usize, Place> {
+    let mut places = BTreeMap::new();
+    for (book, ExerciseBook { gradebook, results, .. }) in books.iter().enumerate() {
+        for (row, graded) in gradebook.rows.iter().enumerate() {
+            // Only a student without a submission has no entry.
+            if let Some(entry) = graded.entry {
+                places.insert(results[entry], Place { book, row });
+            }
+        }
+    }
+    places
+}
+
+/// Adds the link of the result at `index` to the solutions of its exercise.
 fn add_link(
     exercises: &mut BTreeMap<AssignmentKey, Solutions>,
-    (index, row): (usize, &mut LinkResult),
+    index: usize,
+    result: &mut LinkResult,
     reference: Option<&Material>,
     catalog: &Catalog,
     language: Language,
 ) -> Result<()> {
-    let Some(scenario) = &row.scenario else { return Ok(()) };
+    let Some(scenario) = &result.scenario else { return Ok(()) };
     let link = SolutionLink::new(scenario, catalog, language)?;
     let material = reference.unwrap_or(&link.claimed);
-    let named = if link.claimed.has_task() { &link.claimed } else { material };
-    named.id.as_deref().unwrap_or(named.title()).clone_into(&mut row.exercise);
-    if !material.has_task() {
-        return Err(Error::new(phrase!("The link has a scenario but no exercise.")));
-    }
-    if reference.is_none() && material.id.is_none() {
-        return Err(Error::new(phrase!(
-            "The student could have edited this exercise's goal. Provide the original exercise \
-             link (--exercise in the CLI) to grade this submission."
-        )));
-    }
+    // Even a rejected link is listed under the exercise that it claims to solve.
+    result.exercise = exercise_name(if link.claimed.has_task() { &link.claimed } else { material });
+    check_gradable(material, reference)?;
 
     let solutions = match exercises.entry(material.identity()) {
         btree_map::Entry::Occupied(known) => known.into_mut(),
@@ -235,21 +243,43 @@ fn add_link(
         }
     };
     let submission = link.to_submission(material, solutions.published.student_copy())?;
-    let answers = Signature::read(&scenario.annotations).check_answers(&material.lesson);
-    row.questions = answers.len();
-    row.correct_answers = answers.iter().filter(|answer| **answer == Some(true)).count();
+    solutions.entries.push((index, entry_for(index, result, submission)));
 
-    // Each link stays an attempt of its own, and those under one name belong to one student.
-    let student_id = if row.name.is_empty() { row.line.to_string() } else { row.name.clone() };
-    let entry = Entry {
-        source: Source {
-            sender: Identity { student_id, ..Identity::default() },
-            ..Source::default()
-        },
+    let answers = Signature::read(&scenario.annotations).check_answers(&material.lesson);
+    result.questions = answers.len();
+    result.correct_answers = answers.iter().filter(|answer| **answer == Some(true)).count();
+    Ok(())
+}
+
+fn exercise_name(material: &Material) -> String {
+    material.id.as_deref().unwrap_or(material.title()).to_owned()
+}
+
+fn check_gradable(material: &Material, reference: Option<&Material>) -> Result<()> {
+    if !material.has_task() {
+        return Err(Error::new(phrase!("The link has a scenario but no exercise.")));
+    }
+    let is_builtin = material.id.is_some();
+    if reference.is_none() && !is_builtin {
+        return Err(Error::new(phrase!(
+            "The student could have edited this exercise's goal. Provide the original exercise \
+             link (--exercise in the CLI) to grade this submission."
+        )));
+    }
+    Ok(())
+}
+
+fn entry_for(index: usize, result: &LinkResult, submission: Submission) -> Entry {
+    // Links under one name belong to one student, and a line without a name is a student too.
+    let student_id =
+        if result.name.is_empty() { result.line.to_string() } else { result.name.clone() };
+    let sender = Identity { student_id, ..Identity::default() };
+    Entry {
+        source: Source { sender, ..Source::default() },
+        // The list alone says whose link it is, so the link's own name must not match anyone.
         work: Work::Valid(Rc::new(Submission { name: String::new(), ..submission })),
+        // Equal hashes would merge equal links into one attempt, but each needs its own result.
         hash: index as u64,
         ..Entry::default()
-    };
-    solutions.entries.push((index, entry));
-    Ok(())
+    }
 }

@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use quorate_core::{Language, phrase};
 use quorate_lesson::Submission as Signature;
+use quorate_scenario::Scenario;
 
 use super::result::LinkResult;
 use crate::catalog::Catalog;
-use crate::error::Error;
+use crate::error::{Error, Result};
 use crate::gradebook::read::extraction::merge_columns;
 use crate::gradebook::read::input::FileContent;
 use crate::standalone::decode_link;
@@ -41,85 +42,95 @@ impl LinkList {
         list
     }
 
+    /// Adds the rows of one sheet. The first header, and the first name columns, describe the list.
     fn add(&mut self, table: Table, catalog: &Catalog, language: Language) {
         let Table { mut rows, warnings } = table.without_fences_and_totals();
         self.warnings.extend(warnings.iter().map(|warning| warning.render(language)));
-        let header =
+        let header_index =
             table::first_link(&rows).and_then(|link| table::find_header(&rows, Some(link)));
-        let header = table::take_header(&mut rows, header);
-        let has_columns =
-            header.is_some() || rows.iter().any(|row| !join_cell_text(row.cells.iter()).is_empty());
+        let header = table::take_header(&mut rows, header_index);
+        let is_plain_list = header.is_none() && !rows.iter().any(has_text_beside_links);
         self.header_line = self.header_line.or(header.as_ref().map(|row| row.line));
 
-        let mut titles = header.map_or_default(|row| row.cells);
-        let names = table::name_columns(&titles);
+        let titles = header.map_or_default(|row| row.cells);
+        let name_indexes = table::name_columns(&titles);
         if self.name_columns.is_empty() {
-            let name = |column: &usize| join_cell_text(titles.get(*column).into_iter());
-            self.name_columns = names.iter().map(name).collect();
+            let title = |column: &usize| join_cell_text(titles.get(*column).into_iter());
+            self.name_columns = name_indexes.iter().map(title).collect();
         }
-        let read = |row| read_row(row, &names, titles.len(), catalog, language);
-        let mut rows = Vec::from_iter(rows.into_iter().flat_map(read));
 
-        if has_columns {
-            let width = rows.iter().map(|row| row.cells.len()).fold(titles.len(), usize::max);
-            titles.resize(width, String::new());
-            let positions = merge_columns(&mut self.columns, titles);
-            // A later sheet may have its columns in another order.
-            if !positions.iter().copied().eq(0..width) {
-                for row in &mut rows {
-                    let mut cells = vec![String::new(); self.columns.len()];
-                    for (position, cell) in positions.iter().zip(&*row.cells) {
-                        cells[*position].clone_from(cell);
-                    }
-                    row.cells = cells.into();
-                }
-            }
+        let read = |row| read_row(row, &name_indexes, titles.len(), catalog, language);
+        let mut results = Vec::from_iter(rows.into_iter().flat_map(read));
+        if !is_plain_list {
+            self.align_columns(titles, &mut results);
         }
-        self.rows.extend(rows);
+        self.rows.extend(results);
+    }
+
+    /// Adds a sheet's titles to the list's columns, and moves its cells there. A later sheet may
+    /// have its columns in another order.
+    fn align_columns(&mut self, mut titles: Vec<String>, results: &mut [LinkResult]) {
+        let width = results.iter().map(|result| result.cells.len()).fold(titles.len(), usize::max);
+        titles.resize(width, String::new());
+        let positions = merge_columns(&mut self.columns, titles);
+        if positions.iter().copied().eq(0..width) {
+            return;
+        }
+        for result in results {
+            let mut cells = vec![String::new(); self.columns.len()];
+            for (position, cell) in positions.iter().zip(&*result.cells) {
+                cells[*position].clone_from(cell);
+            }
+            result.cells = cells.into();
+        }
     }
 }
 
-/// Returns an ungraded result for each link in a row.
+fn has_text_beside_links(row: &TableRow) -> bool {
+    !join_cell_text(row.cells.iter()).is_empty()
+}
+
+/// Returns an ungraded result for each link in a row, or one that says that it has none.
 fn read_row(
-    TableRow { line, mut cells }: TableRow,
+    TableRow { line, cells }: TableRow,
     name_columns: &[usize],
     title_count: usize,
     catalog: &Catalog,
     language: Language,
 ) -> Vec<LinkResult> {
-    let listed_name = join_cell_text(name_columns.iter().filter_map(|it| cells.get(*it)));
-    let text = join_cell_text(cells.iter());
-    let last_column = title_count + UNTITLED_COLUMNS_MAX - 1;
-    if cells.len() > last_column {
-        let rest = cells.split_off(last_column);
-        cells.push(rest.join(" "));
-    }
-    let cells: Rc<[String]> = cells.into();
-    let mut links: Vec<&str> = cells.iter().flat_map(|cell| table::links_in(cell)).collect();
-    // An HTML link can contain its URL as both the target and the text.
-    links.dedup();
-    if links.is_empty() {
-        links.push("");
-    }
-    let results = links.into_iter().map(|link| {
-        let scenario = if link.is_empty() {
-            Err(Error::new(phrase!("This line has no link.")))
-        } else {
-            decode_link(link, catalog)
-        };
-        let signature = scenario.as_ref().map(|it| Signature::read(&it.annotations));
+    let listed_name = join_cell_text(name_columns.iter().filter_map(|column| cells.get(*column)));
+    let other_text = join_cell_text(cells.iter());
+    let cells = Rc::<[String]>::from(join_surplus_cells(cells, title_count + UNTITLED_COLUMNS_MAX));
+    let result = |link: &str, scenario: Result<Scenario>| {
+        let signature = scenario.as_ref().map(|scenario| Signature::read(&scenario.annotations));
         let name_in_link = signature.unwrap_or_default().name;
-        let name = [&listed_name, &name_in_link].into_iter().find(|it| !it.is_empty());
+        let name = [&listed_name, &name_in_link].into_iter().find(|name| !name.is_empty());
         LinkResult {
             line,
             link: link.to_owned(),
-            name: name.unwrap_or(&text).clone(),
+            name: name.unwrap_or(&other_text).clone(),
             name_in_link,
-            reason: scenario.as_ref().err().map_or_default(|it| it.render(language)),
+            reason: scenario.as_ref().err().map_or_default(|error| error.render(language)),
             scenario: scenario.ok(),
             cells: Rc::clone(&cells),
             ..LinkResult::default()
         }
-    });
-    results.collect()
+    };
+
+    let mut links = Vec::from_iter(cells.iter().flat_map(|cell| table::links_in(cell)));
+    // An HTML link can contain its URL as both the target and the text.
+    links.dedup();
+    if links.is_empty() {
+        return vec![result("", Err(Error::new(phrase!("This line has no link."))))];
+    }
+    links.into_iter().map(|link| result(link, decode_link(link, catalog))).collect()
+}
+
+/// Limits a row to `width` cells, of which the last takes the text of any further ones.
+fn join_surplus_cells(mut cells: Vec<String>, width: usize) -> Vec<String> {
+    if cells.len() > width {
+        let surplus = cells.split_off(width - 1);
+        cells.push(surplus.join(" "));
+    }
+    cells
 }
