@@ -47,38 +47,69 @@ fn regrade(worksheets: &[&str]) -> Gradebook {
 pub(super) const INVISIBLE: [char; 5] =
     ['\u{2060}', '\u{2061}', '\u{2062}', '\u{2063}', '\u{2064}'];
 
+/// The size of the class in the worksheets.
+const STUDENTS: usize = 7;
+
+/// Regrades with worksheets, and also on another computer with the spreadsheet alone. Every grade
+/// is overridden, because only a row that changes is exported.
+fn changed_gradebooks(worksheets: &[&str]) -> [Gradebook; 2] {
+    let book = regrade(worksheets);
+    let sheet = book.to_csv(CsvFormat::Full);
+    let imported = grade_with_scores(&publish_file(HOMEWORK), &[], Some(&sheet));
+    assert_eq!(imported.unused_edits(), [""; 0]);
+    [book, imported].map(|mut book| {
+        for row in 0..book.rows().len() {
+            if book.rows()[row].counts_toward_grade() {
+                book.decide(row, Decision::Total, "1");
+            }
+        }
+        book
+    })
+}
+
+/// Checks that an export repeats the dates of `newest`, which are under `title`. Returns whether
+/// it advises Moodle's option to allow outdated rows.
+fn check_dates(worksheets: &[&str], newest: &str, title: &str) -> bool {
+    let [advice, imported_advice] = changed_gradebooks(worksheets).map(|book| {
+        let plan = overwrite_all(&book, Lms::Moodle);
+        let export = plan.file(0) + plan.file(1).as_str();
+        assert_eq!(plan.preview().rows, STUDENTS);
+        for date in column(newest, title) {
+            assert!(export.contains(&date), "{date}, {} worksheets", worksheets.len());
+        }
+        plan.preview().notes.concat().contains("Allow updating")
+    });
+    assert_eq!(advice, imported_advice, "{title}");
+    advice
+}
+
 #[test]
 fn export_has_the_dates_of_the_newest_worksheet() {
+    // This changes "Grade can be changed".
     let unlocked = REGRADED.replace(",No,", ",Yes,");
-    for (worksheets, newest, title, needs_option) in [
-        (&[GRADED][..], GRADED, DATE, false),
-        (&[UNGRADED, GRADED], GRADED, DATE, false),
-        (&[UNGRADED, GRADED, &unlocked], &unlocked, DATE, false),
-        (&[&unlocked, GRADED, UNGRADED], &unlocked, DATE, false),
-        (&[GERMAN], GERMAN, "Zuletzt geändert (Bewertung)", true),
-        (&[CHINESE], CHINESE, "上次修改（评分）", true),
+    for (worksheets, newest) in [
+        (&[GRADED][..], GRADED),
+        (&[UNGRADED, GRADED], GRADED),
+        (&[UNGRADED, GRADED, &unlocked], &unlocked),
+        (&[&unlocked, GRADED, UNGRADED], &unlocked),
     ] {
-        let book = regrade(worksheets);
-        let sheet = book.to_csv(CsvFormat::Full);
-        let imported = grade_with_scores(&publish_file(HOMEWORK), &[], Some(&sheet));
-        assert_eq!(imported.unused_edits(), [""; 0]);
-        for (mut book, is_fresh) in [(book, true), (imported, false)] {
-            // Only a row that changes is exported.
-            for row in 0..book.rows().len() {
-                if book.rows()[row].counts_toward_grade() {
-                    book.decide(row, Decision::Total, "1");
-                }
-            }
-            let plan = overwrite_all(&book, Lms::Moodle);
-            let export = plan.file(0) + plan.file(1).as_str();
-            assert_eq!(plan.preview().rows, 7);
-            for date in column(newest, title) {
-                assert!(export.contains(&date), "{date}, {} worksheets", worksheets.len());
-            }
-            let is_advised = plan.preview().notes.concat().contains("Allow updating");
-            assert_eq!(is_advised, needs_option, "{title}, fresh: {is_fresh}");
-        }
+        let advises_option = check_dates(worksheets, newest, DATE);
+        assert!(!advises_option);
     }
+}
+
+#[test]
+fn upload_option_is_advised_if_moodle_cannot_parse_its_own_dates() {
+    for (worksheet, title) in
+        [(GERMAN, "Zuletzt geändert (Bewertung)"), (CHINESE, "上次修改（评分）")]
+    {
+        let advises_option = check_dates(&[worksheet], worksheet, title);
+        assert!(advises_option, "{title}");
+    }
+}
+
+#[test]
+fn chinese_worksheet_gets_the_grades_in_its_own_column() {
     let export = overwrite_all(&regrade(&[CHINESE]), Lms::Moodle).file(0);
     assert_eq!(column(&export, "成绩"), column(&export, "Grade"));
 }
