@@ -2,7 +2,7 @@
 
 use quorate_assignment::backup::keys::{Key, Kind, Owner};
 use quorate_core::{Language, tr};
-use yew::{Callback, Html, component, html, use_effect_with, use_memo};
+use yew::{Callback, Html, component, hook, html, use_effect_with, use_memo};
 
 use super::store::use_store;
 use super::student::WhoIsWorking;
@@ -30,16 +30,24 @@ fn is_teachers(key: Key) -> bool {
         && !matches!(key.kind, Kind::History | Kind::Work)
 }
 
+/// True until the tab knows who is working. The answer renders the component again.
+#[hook]
+fn use_needs_confirmation() -> bool {
+    use_store();
+    // Work from an earlier release reveals its students only here, so an effect would be too late.
+    use_memo((), |()| students::settle());
+    students::needs_confirmation()
+}
+
 /// Downloads the student's backup once the student is known, and says what it leaves out.
 #[component]
 pub(crate) fn Export() -> Html {
     let app = use_app();
     let language = app.language();
-    use_store();
-    use_memo((), |()| students::settle());
-    let must_ask = students::needs_confirmation();
+    let must_ask = use_needs_confirmation();
     let omits_documents = !work_storage::keys(is_teachers).is_empty();
     let onclose = Callback::from(move |()| app.dispatch(AppAction::SetExporting(false)));
+    // The download starts at once, or else as soon as the student has answered.
     use_effect_with(must_ask, {
         let close = onclose.clone();
         move |must_ask| {

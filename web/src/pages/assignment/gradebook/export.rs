@@ -277,52 +277,75 @@ fn scaling_choice(book: &GradebookHandle, maximum: OtherMaximum, language: Langu
     }
 }
 
+/// Whether a grade in the list still needs a decision.
+#[derive(Clone, Copy)]
+enum GradeState<'a> {
+    /// It is overwritten if its key is in this selection.
+    Held(&'a UseStateHandle<BTreeSet<String>>),
+    Kept,
+}
+
 /// Renders a held or kept grade. The button stays in place when the decision changes.
 fn held_grade(
     book: &GradebookHandle,
     held: &HeldGrade,
-    overwritten: Option<&UseStateHandle<BTreeSet<String>>>,
+    state: GradeState<'_>,
     language: Language,
 ) -> Html {
-    let description = html! {
-        <span>
-            <b>{ &held.name }</b>{ " " }<span class="faint">{ &held.id }</span>
-            <small>{ held.describe(language) }</small>
-            if overwritten.is_none() {
-                <small>
-                    { tr!(language, "You keep the LMS's grade until Quorate's changes.") }
-                </small>
-            }
-        </span>
-    };
-    let (description, label) = match overwritten.cloned() {
-        Some(overwritten) => {
-            let key = BTreeSet::from([held.key.clone()]);
-            let onchange = move |_| overwritten.set(&*overwritten ^ &key);
-            let choice = html! {
-                <label class="choice">
-                    <input type="checkbox" checked={held.is_overwritten} {onchange} />
-                    { description }
-                </label>
-            };
-            (choice, tr!(language, "Keep the LMS's grade"))
+    let (content, button_label) = match state {
+        GradeState::Kept => {
+            let remark = tr!(language, "You keep the LMS's grade until Quorate's changes.");
+            (grade_description(held, Some(remark), language), Some(tr!(language, "Undo decision")))
         }
-        None => (description, tr!(language, "Undo decision")),
+        // A grade that no download shows cannot be chosen.
+        GradeState::Held(selection) if held.reason == HoldReason::Unseen => {
+            (overwrite_choice(held, selection, language), None)
+        }
+        GradeState::Held(selection) => (
+            overwrite_choice(held, selection, language),
+            Some(tr!(language, "Keep the LMS's grade")),
+        ),
     };
-    // A grade that no download shows cannot be chosen.
-    let has_button = overwritten.is_none() || held.reason != HoldReason::Unseen;
     let book = book.clone();
-    let changes = held.changes.clone();
+    let toggle_kept = held.changes.clone();
     html! {
         <li key={held.row} class="split-row wrap-row">
-            <div>{ description }</div>
-            if has_button {
+            <div>{ content }</div>
+            if let Some(label) = button_label {
                 <button type="button" class="button" aria-label={format!("{label}: {}", held.name)}
-                    onclick={once(move |_| book.decide_group(&changes))}>
+                    onclick={once(move |_| book.decide_group(&toggle_kept))}>
                     { label }
                 </button>
             }
         </li>
+    }
+}
+
+fn grade_description(held: &HeldGrade, remark: Option<&str>, language: Language) -> Html {
+    html! {
+        <span>
+            <b>{ &held.name }</b>{ " " }<span class="faint">{ &held.id }</span>
+            <small>{ held.describe(language) }</small>
+            if let Some(remark) = remark {
+                <small>{ remark }</small>
+            }
+        </span>
+    }
+}
+
+fn overwrite_choice(
+    held: &HeldGrade,
+    selection: &UseStateHandle<BTreeSet<String>>,
+    language: Language,
+) -> Html {
+    let selection = selection.clone();
+    let key = BTreeSet::from([held.key.clone()]);
+    let toggle = move |_| selection.set(&*selection ^ &key);
+    html! {
+        <label class="choice">
+            <input type="checkbox" checked={held.is_overwritten} onchange={toggle} />
+            { grade_description(held, None, language) }
+        </label>
     }
 }
 
@@ -333,11 +356,12 @@ fn held_list(
     overwritten: &UseStateHandle<BTreeSet<String>>,
     language: Language,
 ) -> Html {
-    let mut students = Vec::from_iter(held.iter().map(|held| (held, Some(overwritten))));
-    students.extend(kept.iter().map(|kept| (kept, None)));
+    let mut students =
+        Vec::from_iter(held.iter().map(|held| (held, GradeState::Held(overwritten))));
+    students.extend(kept.iter().map(|kept| (kept, GradeState::Kept)));
     students.sort_by_key(|(held, _)| held.row);
     let students =
-        students.into_iter().map(|(held, choice)| held_grade(book, held, choice, language));
+        students.into_iter().map(|(held, state)| held_grade(book, held, state, language));
 
     let (label, keys) = if held.iter().all(|held| held.is_overwritten) {
         (text!("Overwrite none"), BTreeSet::new())

@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{
     Callback, FocusEvent, Html, KeyboardEvent, Properties, TargetCast, UseForceUpdateHandle,
-    component, hook, html, use_force_update, use_mut_ref, use_state_eq,
+    UseStateHandle, component, hook, html, use_force_update, use_mut_ref, use_state_eq,
 };
 
 use super::entrance::enter;
@@ -60,6 +60,11 @@ impl DetailsHandle {
         Callback::from(move |name| handle.set(Some(Details { name, ..handle.get() })))
     }
 
+    /// Discards the typed text.
+    fn show_saved(&self) {
+        self.set(None);
+    }
+
     fn set(&self, typed: Option<Details>) {
         self.typed.replace(typed);
         self.update.force_update();
@@ -84,16 +89,10 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
     let is_asking = use_state_eq(|| false);
     let confirm = {
         let (work, details, is_asking) = (props.work.clone(), details.clone(), is_asking.setter());
-        Callback::from(move |()| {
-            let (saved, typed) = (saved_details(&work), details.get());
-            if !is_id(&typed.id) && saved.id.is_empty() {
-                // A name waits for its ID.
-                return;
-            }
-            if is_id(&typed.id) && typed != saved && !save_if_clear(&work, &typed) {
-                return is_asking.set(true);
-            }
-            details.set(None);
+        Callback::from(move |()| match confirm_details(&work, &details.get()) {
+            Confirmation::Incomplete => {}
+            Confirmation::Ambiguous => is_asking.set(true),
+            Confirmation::Settled => details.show_saved(),
         })
     };
     let onfocusout = {
@@ -114,7 +113,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
     let onclose = {
         let (details, is_asking) = (details.clone(), is_asking.setter());
         Callback::from(move |()| {
-            details.set(None);
+            details.show_saved();
             is_asking.set(false);
         })
     };
@@ -144,6 +143,29 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
             }
         </section>
     }
+}
+
+/// What becomes of the typed details.
+enum Confirmation {
+    /// A name waits in its field for the first ID.
+    Incomplete,
+    /// They may be a correction or another student's, so the page must ask.
+    Ambiguous,
+    /// They were saved, or there is nothing to save.
+    Settled,
+}
+
+fn confirm_details(work: &SavedWork, typed: &Details) -> Confirmation {
+    let saved = saved_details(work);
+    if !is_id(&typed.id) {
+        // A saved ID cannot be deleted, so it returns to its field.
+        return if saved.id.is_empty() { Confirmation::Incomplete } else { Confirmation::Settled };
+    }
+    if *typed == saved {
+        return Confirmation::Settled;
+    }
+    let is_saved = save_if_clear(work, typed);
+    if is_saved { Confirmation::Settled } else { Confirmation::Ambiguous }
 }
 
 fn has_left_fields(event: &FocusEvent) -> bool {
@@ -206,43 +228,56 @@ fn ChangeDialog(ChangeDialogProps { work, typed, onclose }: &ChangeDialogProps) 
     let language = use_app().language();
     let is_claiming = use_state_eq(|| false);
     let change = Change::new(work, typed);
-    let choice = |class, label, apply: fn(&Change)| {
-        let (change, close) = (change.clone(), onclose.clone());
-        button(class, label, move || {
-            close.emit(());
-            apply(&change);
-        })
-    };
-
     if let Some(own) = change.own.as_ref().filter(|own| own.has_id(&typed.id)) {
-        return html! {
-            <Dialog title={tr!(language, "Change the name")} onclose={onclose.clone()}>
-                <p>
-                    { tr!(
-                        language,
-                        "This ID belongs to {student}. If you are another student, enter your own \
-                         ID together with your name.",
-                        student = own.label(),
-                    ) }
-                </p>
-                <div class="buttons">
-                    { choice("is-primary", tr!(language, "Keep the previous name"), |_| ()) }
-                    { choice("", tr!(language, "Correct my name"), Change::rename) }
-                </div>
-            </Dialog>
-        };
+        return name_dialog(&change, own, onclose, language);
     }
+    id_dialog(&change, &is_claiming, onclose, language)
+}
 
-    let claim = change.claim(language);
+fn name_dialog(change: &Change, own: &Student, onclose: &Callback<()>, language: Language) -> Html {
+    let choice = |class, label, apply: fn(&Change)| change.button(class, label, apply, onclose);
+    html! {
+        <Dialog title={tr!(language, "Change the name")} onclose={onclose.clone()}>
+            <p>
+                { tr!(
+                    language,
+                    "This ID belongs to {student}. If you are another student, enter your own ID \
+                     together with your name.",
+                    student = own.label(),
+                ) }
+            </p>
+            <div class="buttons">
+                { choice("is-primary", tr!(language, "Keep the previous name"), |_| ()) }
+                { choice("", tr!(language, "Correct my name"), Change::rename) }
+            </div>
+        </Dialog>
+    }
+}
+
+/// A correction that needs a warning takes two steps. `is_claiming` is true in the second.
+fn id_dialog(
+    change: &Change,
+    is_claiming: &UseStateHandle<bool>,
+    onclose: &Callback<()>,
+    language: Language,
+) -> Html {
+    let work = &change.work;
+    let choice = |class, label, apply: fn(&Change)| change.button(class, label, apply, onclose);
     let old = saved_details(work).id;
     let new = change.other.as_ref().map_or_else(|| change.id.clone(), Student::label);
-    let correct = match &claim {
-        Some(_) if *is_claiming => choice("", tr!(language, "This is my work"), Change::correct),
+    let offer = html! {
+        <p>{ tr!(language, "If {old} was a typo, take its work with you to {new}.") }</p>
+    };
+    let (explanation, correct_button) = match change.claim_warning(language) {
+        None => (offer, choice("", tr!(language, "Correct my ID"), Change::correct)),
+        Some(text) if **is_claiming => {
+            let confirm = choice("", tr!(language, "This is my work"), Change::correct);
+            (html! { <Status {text} /> }, confirm)
+        }
         Some(_) => {
             let is_claiming = is_claiming.setter();
-            button("", tr!(language, "Correct my ID"), move || is_claiming.set(true))
+            (offer, button("", tr!(language, "Correct my ID"), move || is_claiming.set(true)))
         }
-        None => choice("", tr!(language, "Correct my ID"), Change::correct),
     };
     html! {
         <Dialog title={tr!(language, "Change the ID")} onclose={onclose.clone()}>
@@ -258,11 +293,7 @@ fn ChangeDialog(ChangeDialogProps { work, typed, onclose }: &ChangeDialogProps) 
                     { choice("is-primary", tr!(language, "Switch student"), Change::switch) }
                 </div>
             }
-            if let Some(text) = claim.filter(|_| *is_claiming) {
-                <Status {text} />
-            } else {
-                <p>{ tr!(language, "If {old} was a typo, take its work with you to {new}.") }</p>
-            }
+            { explanation }
             if would_discard_solutions(work, &change.id) {
                 { warning(tr!(
                     language,
@@ -271,7 +302,7 @@ fn ChangeDialog(ChangeDialogProps { work, typed, onclose }: &ChangeDialogProps) 
                 )) }
             }
             <div class="buttons">
-                { correct }
+                { correct_button }
                 { choice("", tr!(language, "Keep the previous ID"), |_| ()) }
             </div>
         </Dialog>
@@ -309,7 +340,7 @@ impl Change {
     }
 
     /// What the student must confirm before a correction, if it concerns work from another tab.
-    fn claim(&self, language: Language) -> Option<String> {
+    fn claim_warning(&self, language: Language) -> Option<String> {
         let mut sentences = Vec::new();
         if let Some(own) = self.own.as_ref().filter(|_| !storage::has_created_id()) {
             sentences.push(tr!(
@@ -330,6 +361,22 @@ impl Change {
         }
         sentences.push(tr!(language, "Claim only work that you did yourself.").to_owned());
         Some(sentences.join(" "))
+    }
+
+    /// Renders a button that closes the dialog, and then applies the change in one way.
+    fn button(
+        &self,
+        class: &'static str,
+        label: &str,
+        apply: fn(&Self),
+        onclose: &Callback<()>,
+    ) -> Html {
+        let change = self.clone();
+        let close = onclose.clone();
+        button(class, label, move || {
+            close.emit(());
+            apply(&change);
+        })
     }
 
     fn switch(&self) {

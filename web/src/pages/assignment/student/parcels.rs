@@ -52,7 +52,7 @@ pub(crate) fn Delivery() -> Html {
     else {
         return Html::default();
     };
-    let oncancel = {
+    let advance = {
         let key = key.clone();
         Callback::from(move |()| {
             handled.borrow_mut().push(key.clone());
@@ -61,15 +61,19 @@ pub(crate) fn Delivery() -> Html {
     };
     let ondone = {
         let key = key.clone();
-        oncancel.reform(move |report: Report| {
+        let advance = advance.clone();
+        Callback::from(move |report: Report| {
+            // A parcel that is only in memory could not wait for the next visit anyway.
             if report.is_complete() || !work_storage::is_saved(&key) {
                 work_storage::write(&key, None);
                 notify();
             }
+            advance.emit(());
         })
     };
     let file = Rc::new(documents);
-    html! { <><Import {key} {file} origin={Origin::Browser} {ondone} {oncancel} /></> }
+    // Each parcel needs a new component, and Yew compares keys only within a list.
+    html! { <><Import {key} {file} origin={Origin::Browser} {ondone} oncancel={advance} /></> }
 }
 
 /// Offers the work that has no owner.
