@@ -3,7 +3,8 @@
 use quorate_assignment::{Lms, Points};
 
 use super::super::classes::Dice;
-use super::course::{Act, Decision, id};
+use super::course::{Act, Decision, Question, id};
+use super::desk::results;
 use super::lms::{Export, Fault, Server};
 use super::steps::{Edit, QuestionKind, Roster, Sequence};
 use super::{Checked, OTHER_CHECKS};
@@ -76,6 +77,25 @@ fn score_carries_over_only_to_a_known_answer() {
     sequence.then_decide(0, &[Act::Score { question: 0, points: 4 }]);
     sequence.then_submit(None);
     sequence.then(Sequence::continue_with_export);
+}
+
+#[test]
+fn score_for_a_new_question_does_not_reach_an_attempt_that_lacks_it() {
+    let mut sequence = start(Roster::Correct);
+    sequence.then_decide(0, &[Act::Score { question: 0, points: 1 }]);
+    sequence.then_decide(0, &[Act::Score { question: 1, points: 1 }]);
+    sequence.then(|sequence| {
+        let added = Question { id: 2, ..sequence.course.questions[0].clone() };
+        sequence.course.questions.insert(0, added);
+        sequence.republish(Edit::Structure);
+    });
+    sequence.then_submit(None);
+    sequence.then_decide(0, &[Act::Score { question: 2, points: 4 }]);
+    sequence.then(|sequence| {
+        let accept = Decision { student: 0, attempt: Some(0), act: Act::Accept };
+        sequence.decide(vec![accept], false).unwrap_or_else(|error| panic!("{error}"));
+    });
+    assert!(!results(&sequence.desk.open()).expect("results").contains_key(&0));
 }
 
 #[test]
