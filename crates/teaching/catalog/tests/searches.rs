@@ -6,7 +6,7 @@ use quorate_core::time::SECOND;
 use quorate_core::{Bugs, Digest};
 use quorate_random_testing::{Nemesis, Search};
 use quorate_scenario::decode;
-use quorate_simulator::{Detail, FaultIntensity, Record, Run, Setup, Timestamp, Trial};
+use quorate_simulator::{Action, Detail, FaultIntensity, Record, Run, Setup, Timestamp, Trial};
 
 use crate::common::run_scenario;
 
@@ -73,4 +73,24 @@ fn unreachable_goals_are_not_violations() {
         let scenario = decode(link, PROTOCOLS).expect("valid link").scenario;
         assert!(run_scenario(&scenario).passed(), "{link}");
     }
+}
+
+/// True if one node starts at least ten times as far from the others as they are apart.
+fn has_distant_node(trial: &Trial) -> bool {
+    trial.actions.iter().take_while(|scheduled| scheduled.at.tick == 0).any(|scheduled| {
+        let Action::Delay { left, right, delay: Some((delay, _)) } = &scheduled.action else {
+            return false;
+        };
+        let sizes = [left, right].map(|side| side.iter().count());
+        sizes == [1, usize::from(trial.setup.nodes) - 1]
+            && *delay >= 10 * trial.setup.network.delay.1
+    })
+}
+
+#[test]
+fn some_runs_have_a_distant_node() {
+    let search = Search::new(&Setup::new(PROTOCOLS[0], 0), FaultIntensity::Heavy, 0..60);
+    let results = (0..60).filter_map(|seed| search.run_seed(seed, &|| false));
+    let distant = results.filter(|result| has_distant_node(&result.trial)).count();
+    assert!((2..20).contains(&distant), "{distant} of 60 runs");
 }

@@ -308,31 +308,3 @@ fn vary_environment(trial: &mut Trial, base: &Setup, draws: &mut RandomStream) {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// True if one node starts at least ten times as far from the others as they are apart.
-    fn has_distant_node(trial: &Trial) -> bool {
-        let Some(ScheduledAction { at, action }) = trial.actions.first() else { return false };
-        let Action::Delay { left, right, delay: Some((delay, _)) } = action else { return false };
-        let sizes = [left, right].map(|side| side.iter().count());
-        at.tick == 0
-            && sizes == [1, usize::from(trial.setup.nodes) - 1]
-            && *delay >= 10 * trial.setup.network.delay.1
-    }
-
-    #[test]
-    fn some_runs_have_a_distant_node() {
-        let options = GeneratorOptions {
-            intensity: FaultIntensity::Heavy,
-            random_settings: false,
-            exceed_assumptions: false,
-        };
-        let protocol = quorate_rust_protocols::PROTOCOLS[0];
-        let trials = (0..200).map(|seed| generate(&Setup::new(protocol, seed), options).0);
-        let distant = trials.filter(has_distant_node).count();
-        assert!((5..50).contains(&distant), "{distant} of 200 runs");
-    }
-}

@@ -35,7 +35,9 @@ pub(super) fn selected_point(
                 <span aria-hidden="true">{ &label }</span>
                 <Select {label} {options} value={point.to_string()} {onchange} />
                 if let Some(url) = url {
-                    <a href={url}>{ tr!(language, "Open timelines") }{ icon(Icon::ChevronRight) }</a>
+                    <a href={url}>
+                        { tr!(language, "Open timelines") }{ icon(Icon::ChevronRight) }
+                    </a>
                 }
             </div>
             <ul class="client-answer">
