@@ -292,11 +292,12 @@ pub(super) fn record_versions_of(matches: fn(Key) -> bool) {
 }
 
 fn apply(file: &Rc<Documents>, merged: Merged) -> Report {
+    // In a nearly full storage, the work gets the room before the time of the restore does.
+    work_storage::write_all(&merged.changes);
     let mut names = file.keys().map(|key| key.trim_start_matches(keys::RESTORED));
     if names.any(|name| Key::parse(name).kind == Kind::Decisions) {
         super::gradebook::note_restore();
     }
-    work_storage::write_all(&merged.changes);
     storage::announce_changes();
     let is_saved = !work_storage::has_unsaved_work();
     Report { file: file.clone(), merged, is_saved, has_several_students: false }
