@@ -8,8 +8,8 @@ use quorate_diagram::Shape;
 use quorate_scenario::address_of_link;
 use web_sys::Element;
 use yew::{
-    AttrValue, Event, Html, MouseEvent, PointerEvent, Properties, TargetCast, classes, component,
-    html, use_memo, use_node_ref, use_state_eq,
+    AttrValue, Event, Html, MouseEvent, Properties, TargetCast, classes, component, html, use_memo,
+    use_node_ref, use_state_eq,
 };
 
 use super::deployment::DeploymentPane;
@@ -122,9 +122,13 @@ impl Links {
     }
 }
 
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest(selector).ok()?
+}
+
 /// The innermost element around an event's target that has an attribute, and that number.
 fn number_at<T: FromStr>(event: &Event, attribute: &str) -> Option<(Element, T)> {
-    let element = event.target_dyn_into::<Element>()?.closest(&format!("[{attribute}]")).ok()??;
+    let element = closest(event, &format!("[{attribute}]"))?;
     let number = element.get_attribute(attribute)?.parse().ok()?;
     Some((element, number))
 }
@@ -159,9 +163,13 @@ pub(super) fn ResultPicture(ResultProps { view, is_outdated, links }: &ResultPro
     let onclick = onselect.filter_reform(|event: MouseEvent| {
         number_at(&event, CurvePicture::POINT).map(|(_, point)| point)
     });
-    let onpointerdown = {
+    let onmousedown = {
         let (view, links) = (view.clone(), links.clone());
-        move |event: PointerEvent| {
+        move |event: MouseEvent| {
+            // Such a link is hidden from screen readers, so it must not take the focus.
+            if closest(&event, "a[tabindex]").is_some() {
+                event.prevent_default();
+            }
             view.as_ref().and_then(|view| view.complete_mark(&event, &links, language));
         }
     };
@@ -169,7 +177,7 @@ pub(super) fn ResultPicture(ResultProps { view, is_outdated, links }: &ResultPro
     html! {
         <>
             <div class={classes!("compare-picture", outdated)} ref={host} data-pending={pending}
-                inert={*is_outdated} onclick={move |event| _ = onclick.emit(event)} {onpointerdown}>
+                inert={*is_outdated} onclick={move |event| _ = onclick.emit(event)} {onmousedown}>
                 if let Some(shape) = (*shape).clone() {
                     <Picture {shape} />
                 } else {
