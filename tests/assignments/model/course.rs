@@ -85,7 +85,8 @@ pub(super) enum Review {
     UnseenQuestion,
     /// The assignment was edited after a score for a question that the student saw differently.
     ScoreBeforeEdit,
-    /// The attempt lacks a question, whose score was given for another attempt.
+    /// The attempt lacks a question or has another wording, and the score was given for another
+    /// attempt.
     ScoreForOtherAttempt,
     /// An answer has no score for the current points, and only an override settles the grade.
     UnscoredAnswer,
@@ -256,8 +257,7 @@ impl Course {
                 if !(is_current || is_settled && seen.wording == question.wording) {
                     reviews.push(Review::ScoreBeforeEdit);
                 }
-                let has_question = self.attempts[attempt].answers.contains_key(&question.id);
-                if !has_question && self.scored_attempts[&key] != attempt {
+                if !self.has_seen(attempt, question) && self.scored_attempts[&key] != attempt {
                     reviews.push(Review::ScoreForOtherAttempt);
                 }
                 word.agreed().filter(|_| seen.points == question.points)

@@ -21,9 +21,15 @@ impl Sequence {
 
     /// Adds an attempt of the first student that gives every question the same answer.
     fn then_submit(&mut self, answer: Option<usize>) {
+        self.then_submit_each(&|_| answer);
+    }
+
+    /// Like [`Self::then_submit`], with an answer for each question's ID.
+    fn then_submit_each(&mut self, answer: &dyn Fn(usize) -> Option<usize>) {
         self.then(|sequence| {
             let questions = sequence.course.questions.iter();
-            let answers = questions.map(|question| (question.id, (question.wording, answer)));
+            let answers =
+                questions.map(|question| (question.id, (question.wording, answer(question.id))));
             sequence.submit_as(0, id(0), answers.collect());
             let link = sequence.links.last().expect("a link").clone();
             sequence.desk.files.push((format!("link-{}.txt", sequence.course.time), link));
@@ -93,6 +99,25 @@ fn score_for_a_new_question_does_not_reach_an_attempt_that_lacks_it() {
     sequence.then_decide(0, &[Act::Score { question: 2, points: 4 }]);
     sequence.then(|sequence| {
         let accept = Decision { student: 0, attempt: Some(0), act: Act::Accept };
+        sequence.decide(vec![accept], false).unwrap_or_else(|error| panic!("{error}"));
+    });
+    assert!(!results(&sequence.desk.open()).expect("results").contains_key(&0));
+}
+
+#[test]
+fn score_for_a_moved_and_reworded_question_does_not_reach_an_earlier_attempt() {
+    let mut sequence = start(Roster::Correct);
+    sequence.then_submit_each(&|question| (question == 0).then_some(0));
+    // The remaining question now has the place of the one that the student answered.
+    sequence.then(|sequence| {
+        sequence.course.questions.remove(0);
+        sequence.course.questions[0].wording += 1;
+        sequence.republish(Edit::Structure);
+    });
+    sequence.then_submit(None);
+    sequence.then_decide(0, &[Act::Score { question: 1, points: 1 }]);
+    sequence.then(|sequence| {
+        let accept = Decision { student: 0, attempt: Some(1), act: Act::Accept };
         sequence.decide(vec![accept], false).unwrap_or_else(|error| panic!("{error}"));
     });
     assert!(!results(&sequence.desk.open()).expect("results").contains_key(&0));
