@@ -106,6 +106,14 @@ struct KeyTask<M: Model> {
     memory: usize,
 }
 
+impl<M: Model> KeyTask<M> {
+    /// A key's cache can take megabytes, so only the key whose turn it is keeps one.
+    fn free_cache(&mut self) {
+        self.search.partition.interned_model.clear_cache();
+        self.memory = self.search.memory();
+    }
+}
+
 impl<M: Model> Check<M> {
     /// Creates a linearizability check for a history.
     #[must_use]
@@ -131,10 +139,15 @@ impl<M: Model> Check<M> {
             let is_relaxed = |_| false;
             let partition =
                 Partition::new(model.clone(), history, &calls, &is_relaxed, precedence, shortcuts);
-            KeyTask { key, calls, search: Search::new(partition), is_decided: false, memory: 0 }
+            let search = Search::new(partition);
+            let mut task = KeyTask { key, calls, search, is_decided: false, memory: 0 };
+            task.free_cache();
+            task
         };
+        let tasks = Vec::from_iter(by_key(&model, history).into_iter().map(task));
         Self {
-            tasks: by_key(&model, history).into_iter().map(task).collect(),
+            memory: tasks.iter().map(|task| task.memory).sum(),
+            tasks,
             model,
             history: history.clone(),
             bounds,
@@ -143,7 +156,6 @@ impl<M: Model> Check<M> {
             remaining_steps: FIRST_BUDGET,
             budget: FIRST_BUDGET,
             steps: 0,
-            memory: 0,
             decided_keys: 0,
             verdict: None,
             explainer: None,
@@ -238,11 +250,9 @@ impl<M: Model> Check<M> {
             return self.end_round();
         };
         if task.is_decided || self.remaining_steps == 0 {
-            // A key's cache can take megabytes, so those of all keys would exceed the limit.
-            if has_other_keys && task.memory > 0 {
-                task.search.partition.interned_model.clear_cache();
+            if has_other_keys {
                 self.memory -= task.memory;
-                task.memory = task.search.memory();
+                task.free_cache();
                 self.memory += task.memory;
             }
             self.current_task += 1;

@@ -1,7 +1,7 @@
 //! Tests that checking a long history takes only a few steps per operation.
 
 use quorate_core::{Key, Operation, OperationResult};
-use quorate_history_checker::{Bounds, Call, ClientHistory, Store, Verdict, check};
+use quorate_history_checker::{Bounds, Call, Check, ClientHistory, Store, Verdict, check};
 
 /// The number of operations. It is large enough that a quadratic algorithm would take many seconds,
 /// while a linear one takes less than a second.
@@ -58,6 +58,14 @@ fn many_long_keys_fit_in_the_memory_of_a_few() {
             *key = own;
         }
     }
-    let bounds = Bounds { memory: 24 << 20, ..Bounds::default() };
-    assert_eq!(check(Store::default(), &ClientHistory::new(calls), bounds).verdict, Verdict::Yes);
+    let history = ClientHistory::new(calls);
+    for start in [Check::new, Check::without_shortcuts] {
+        let mut check = start(Store::default(), &history, Bounds::default());
+        let mut peak = check.progress().memory;
+        while check.advance(100).is_none() {
+            peak = peak.max(check.progress().memory);
+        }
+        assert_eq!(check.verdict(), Some(Verdict::Yes));
+        assert!(peak < 16 << 20, "{peak} bytes");
+    }
 }
