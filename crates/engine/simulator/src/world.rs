@@ -500,16 +500,21 @@ impl World {
     #[inline]
     fn defer_if_paused(&mut self, entry: Entry) -> bool {
         let Some(node) = self.node_of(entry.event) else { return false };
-        let paused = !node.is_client() && self.nodes.status(node) == Status::Paused;
-        if paused && !self.is_dropped(entry.event) {
-            let host = self.nodes.host_mut(node);
-            host.deferred.push(entry);
-            if let PendingEvent::Timer(_, code) = entry.event {
-                host.timers.entry(code).wakeup.clear();
-            }
-            return true;
+        !node.is_client() && self.nodes.status(node) == Status::Paused && self.defer(node, entry)
+    }
+
+    /// Keeps an event until its node resumes. Returns false for a dropped message instead.
+    #[cold]
+    fn defer(&mut self, node: NodeId, entry: Entry) -> bool {
+        if self.is_dropped(entry.event) {
+            return false;
         }
-        false
+        let host = self.nodes.host_mut(node);
+        host.deferred.push(entry);
+        if let PendingEvent::Timer(_, code) = entry.event {
+            host.timers.entry(code).wakeup.clear();
+        }
+        true
     }
 
     /// True if the event is the scheduled arrival of a message that an action or a fault rule has
