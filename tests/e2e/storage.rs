@@ -293,6 +293,21 @@ fn an_open_tab_restores_what_the_copy_has_missed() {
 }
 
 #[test]
+fn work_that_is_saved_while_the_first_pass_commits_reaches_the_copy() {
+    let page = script_only(
+        "const { transaction } = IDBDatabase.prototype;
+        IDBDatabase.prototype.transaction = function (...options) {
+            IDBDatabase.prototype.transaction = transaction;
+            const firstPass = transaction.apply(this, options);
+            const save = () => quorateStorage.save('quorate-lab-v1:a/1', 'early');
+            firstPass.addEventListener('complete', save);
+            return firstPass;
+        }",
+    );
+    wait_for_copy_of(&page, "early");
+}
+
+#[test]
 fn persistence_is_requested_once_there_is_work_unless_the_browser_would_ask() {
     for (vendor, expected) in [("Google Inc.", 1), ("", 0)] {
         let page = script_only(&format!(

@@ -163,15 +163,19 @@
     if ([...sent.keys()].some(isSetAside)) channel?.postMessage(null);
   };
 
+  let isReconciled = false;
   // Reconciles until nothing is left to do. Resolves to false if IndexedDB has failed.
   const reconcileFully = async () => {
-    for (let isDone = false; !isDone || isCleared(); ) {
+    for (isReconciled = false; !isReconciled || isCleared(); ) {
       let sent = new Map();
       const isCommitted = await transact((store) => {
         const [keys, values] = [store.getAllKeys(), store.getAll()];
         values.onsuccess = () => {
           sent = new Map(unsent);
-          isDone = reconcile(store, keys.result.map((key, at) => [String(key), values.result[at]]));
+          isReconciled = reconcile(
+            store,
+            keys.result.map((key, at) => [String(key), values.result[at]]),
+          );
         };
       });
       if (!isCommitted) return false;
@@ -185,8 +189,10 @@
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let retry;
   let retryMs = 500;
-  const sync = () =>
-    (syncing ??= (async () => {
+  const sync = () => {
+    // A pass that is being committed has missed whatever caused this call, so another must follow.
+    isReconciled = false;
+    return (syncing ??= (async () => {
       clearTimeout(retry);
       const snapshot = () => JSON.stringify([isCleared(), workStorage.keys()]);
       const before = snapshot();
@@ -202,6 +208,7 @@
       }
       if (snapshot() !== before) dispatchEvent(new Event("storage"));
     })());
+  };
   channel?.addEventListener("message", sync);
 
   // Asks the browser not to evict the work. Chromium and Safari decide silently; Firefox would ask.
