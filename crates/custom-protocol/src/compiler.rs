@@ -134,15 +134,16 @@ fn define(
     let id = topic.map_or(ProtocolSource::ID, |topic| topic.id);
     let (code, checker) = (normalize(code), normalize(checker));
     let mut registry = REGISTRY.lock().unwrap_or_else(PoisonError::into_inner);
-    let is_same = |it: &Definition| {
-        it.meta.id == id
-            && it.source.code == code
-            && it.source.checker == checker
-            && it.inference == inference
+    let is_same = |known: &Definition| {
+        known.meta.id == id
+            && known.source.code == code
+            && known.source.checker == checker
+            && known.inference == inference
     };
-    if let Some(protocol) = registry.protocols.iter().rfind(|it| is_same(it.0)) {
+    if let Some(protocol) = registry.protocols.iter().rfind(|protocol| is_same(protocol.0)) {
         return Ok(*protocol);
     }
+
     let Analysis { programs, outline, declarations, mut plan, skipped, handlers } =
         Analysis::new(&code, &checker)?;
     if registry.leaked_bytes > LEAKED_BYTES_MAX {
@@ -151,9 +152,12 @@ fn define(
         );
         return Err(message.at(0, 0));
     }
+    // A user's property may depend on more than its code suggests, so runs must test that.
     if inference == Inference::Tested {
         plan.distrust(&declarations, &programs.code, &outline);
     }
+
+    // The simulator needs `'static` protocols, so the rest is leaked, and its size estimated.
     let vocabulary = Vocabulary::new(&outline, &declarations, &plan);
     registry.leaked_bytes += 3 * (code.len() + checker.len())
         + vocabulary.estimated_bytes()

@@ -456,7 +456,8 @@ impl Sequence {
         Ok(if scaling == Scaling::Scale { MAXIMUM as f64 / total as f64 } else { 1.0 })
     }
 
-    /// Exports to a server, and checks invariants 9 to 14.
+    /// Exports to the server at `index`. Checks that the LMS's own edits stay and, after a fresh
+    /// download, that everything else arrives (invariants 9 to 14).
     pub(super) fn export(&mut self, index: usize, kind: Export) -> Checked {
         if kind == Export::AfterDownload {
             self.download(index);
@@ -467,8 +468,10 @@ impl Sequence {
         let results = results(&book)?;
         let grades = results
             .iter()
-            .filter_map(|(student, result)| Some((*student, scaled_grade(result, factor)?)));
+            .filter_map(|(student, result)| Some((*student, scaled_grade(result, factor)?)))
+            .collect();
 
+        // The teacher decides about each held grade, which adds exactly the overwritten ones.
         let plan = book.plan_export(system);
         let unasked = read_export(&plan, system)?;
         let overwritten = self.decide_held_grades(index, &book, plan.preview().held)?;
@@ -477,7 +480,7 @@ impl Sequence {
         self.log.push(format!("export to LMS {index}, {kind:?}: {written:?}"));
         ensure_same("10: decisions", &written.len(), &(unasked.len() + overwritten.len()))?;
 
-        let outcome = Outcome { grades: grades.collect(), unasked, written };
+        let outcome = Outcome { grades, unasked, written };
         let server = &self.servers[index];
         for student in 0..NAMES.len() {
             server.check_edits_stay(student, &outcome, self.now)?;
@@ -489,10 +492,11 @@ impl Sequence {
             server.check_outdated_feedback(&book, &plan.preview(), &outcome)?;
         }
 
+        // The gradebook remembers what it has exported, to recognize later edits in the LMS.
         if self.fault != Some(Fault::ForgetsExports) {
             self.desk.saved.extend(plan.record());
         }
-        self.hand_out(index, outcome.written, kind);
+        self.apply_export(index, outcome.written, kind);
         Ok(())
     }
 
@@ -523,7 +527,7 @@ impl Sequence {
         Ok(overwritten)
     }
 
-    fn hand_out(&mut self, index: usize, written: BTreeMap<usize, Upload>, kind: Export) {
+    fn apply_export(&mut self, index: usize, written: BTreeMap<usize, Upload>, kind: Export) {
         for download in self.servers.iter_mut().flat_map(|server| &mut server.downloads) {
             download.precedes_export |= !written.is_empty();
         }

@@ -28,6 +28,7 @@ impl PropertyPlan {
 }
 
 impl PropertyFunction {
+    /// Notes each way in which the inferred data could make the function miss a violation.
     fn distrust(
         &mut self,
         function: &Function,
@@ -41,27 +42,42 @@ impl PropertyFunction {
             let read = |field| Some((field, line_of_node_field(&reachable, field)?));
             self.built_in_reads = BUILT_IN_FIELDS.into_iter().filter_map(read).collect();
         }
-        let [nodes, event] = &function.parameters[..] else { return };
+
+        // The rest concerns events, which a function sees only through its second parameter.
+        let [nodes_parameter, event_parameter] = &function.parameters[..] else { return };
         if !self.reads.time {
-            self.ambiguous_time = event_uses::ambiguous_time(&reachable, event, nodes);
+            self.ambiguous_time =
+                event_uses::ambiguous_time(&reachable, event_parameter, nodes_parameter);
         }
-        for &event in types {
-            if !self.observes(event) && !audit::dismisses(self, code, event) {
-                self.audited_events.push(event);
-                if audit::rejects(self, code, event) {
-                    self.rejected_events.push(event);
-                }
-            }
-        }
-        if matches!(self.expectation, PropertyKind::Always)
-            && types.iter().all(|event| audit::dismisses(self, code, *event))
-        {
+        self.select_audited_events(code, types);
+        if self.is_vacuous_invariant(code, types) {
             self.dismisses_every_event = true;
             // An unknown type that shows in the code already has a more precise warning.
             let unknown = UnknownTypes::find(function, outline, types);
-            self.doubts.evidence().dismisses_every_event =
-                unknown.compared.is_none() && unknown.listed.is_none();
+            let needs_warning = unknown.compared.is_none() && unknown.listed.is_none();
+            self.doubts.evidence().dismisses_every_event = needs_warning;
         }
+    }
+
+    /// A function is called only for the event types that its code names. Any other type is
+    /// audited, unless a trial call shows that the function skips it without reading anything else.
+    fn select_audited_events(&mut self, code: &Program, types: &[EventType]) {
+        for &event_type in types {
+            if self.observes(event_type) || audit::dismisses(self, code, event_type) {
+                continue;
+            }
+            self.audited_events.push(event_type);
+            // Failing for the type alone, whatever the nodes did, is no evidence of a violation.
+            if audit::rejects(self, code, event_type) {
+                self.rejected_events.push(event_type);
+            }
+        }
+    }
+
+    /// True for an invariant that skips every type of event, and so can never be violated.
+    fn is_vacuous_invariant(&self, code: &Program, types: &[EventType]) -> bool {
+        matches!(self.expectation, PropertyKind::Always)
+            && types.iter().all(|event_type| audit::dismisses(self, code, *event_type))
     }
 }
 

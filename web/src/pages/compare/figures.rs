@@ -92,18 +92,24 @@ fn figure_cell(cell: Cell) -> Html {
     }
 }
 
-/// The clients of a site, or all clients.
-struct Scope(Option<Site>);
+/// The clients whose requests a figure describes.
+enum Scope {
+    AllClients,
+    Site(Site),
+}
 
 impl Scope {
     fn region(&self) -> Option<usize> {
-        self.0.as_ref().map(|site| site.index)
+        match self {
+            Self::AllClients => None,
+            Self::Site(site) => Some(site.index),
+        }
     }
 
     fn heading(&self, figure: &str) -> String {
-        match &self.0 {
-            Some(site) => format!("{figure} · {}", site.name),
-            None => figure.to_owned(),
+        match self {
+            Self::AllClients => figure.to_owned(),
+            Self::Site(site) => format!("{figure} · {}", site.name),
         }
     }
 }
@@ -130,8 +136,8 @@ fn all_figures(table: &Table<'_>) -> Html {
     let language = table.language;
     let rows = &table.comparison.rows;
     // Rows share their sites.
-    let mut scopes = vec![Scope(None)];
-    scopes.extend(rows[0].sites_with_clients().into_iter().map(|site| Scope(Some(site))));
+    let mut scopes = vec![Scope::AllClients];
+    scopes.extend(rows[0].sites_with_clients().into_iter().map(Scope::Site));
 
     let mut lines = Vec::new();
     for scope in &scopes {
@@ -139,7 +145,11 @@ fn all_figures(table: &Table<'_>) -> Html {
         lines.push(line(table, &scope.heading(tr!(language, "Writes / reads")), &counts));
     }
     for figure in table.all_figures() {
-        let scopes = if Figure::BY_REGION.contains(&figure) { &scopes } else { &scopes[..1] };
+        let scopes = if Figure::BY_REGION.contains(&figure) {
+            scopes.as_slice()
+        } else {
+            &[Scope::AllClients]
+        };
         for scope in scopes {
             let cell = |row| figure_cell(table.cell(row, scope.region(), figure));
             lines.push(line(table, &scope.heading(figure.heading().as_str(language)), &cell));

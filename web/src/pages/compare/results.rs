@@ -21,6 +21,9 @@ use crate::platform::needs::use_needs;
 use crate::state::use_app;
 use crate::widgets::{Picture, loading_text};
 
+/// The link of a timeline's mark. Screen readers skip it, so a click must not focus it.
+const UNFOCUSABLE_LINK: &str = "a[tabindex]";
+
 /// Results, and the part of them that is shown.
 #[derive(Clone, PartialEq)]
 pub(super) struct View {
@@ -133,6 +136,16 @@ fn number_at<T: FromStr>(event: &Event, attribute: &str) -> Option<(Element, T)>
     Some((element, number))
 }
 
+/// What the picture of the current script still lacks. A handout waits for it before printing.
+fn pending_work(current: Option<&View>) -> Option<&'static str> {
+    match current {
+        None => Some("runs"),
+        // The first seed is drawn, and the others will add their ranges.
+        Some(view) if !view.measured.is_complete => Some("ranges"),
+        Some(_) => None,
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub(super) struct ResultProps {
     /// `None` until there are results.
@@ -155,24 +168,21 @@ pub(super) fn ResultPicture(ResultProps { view, is_outdated, links }: &ResultPro
     let shape = use_memo(inputs, |(view, width, selected, links, language)| {
         Some(view.as_ref()?.shape(f64::from((*width)?), *selected, links, *language))
     });
-    let pending = match view {
-        Some(view) if !is_outdated && view.measured.is_complete => None,
-        Some(_) if !is_outdated => Some("ranges"),
-        _ => Some("runs"),
-    };
     let onclick = onselect.filter_reform(|event: MouseEvent| {
         number_at(&event, CurvePicture::POINT).map(|(_, point)| point)
     });
     let onmousedown = {
         let (view, links) = (view.clone(), links.clone());
         move |event: MouseEvent| {
-            // Such a link is hidden from screen readers, so it must not take the focus.
-            if closest(&event, "a[tabindex]").is_some() {
+            if closest(&event, UNFOCUSABLE_LINK).is_some() {
                 event.prevent_default();
             }
-            view.as_ref().and_then(|view| view.complete_mark(&event, &links, language));
+            if let Some(view) = &view {
+                view.complete_mark(&event, &links, language);
+            }
         }
     };
+    let pending = pending_work(view.as_ref().filter(|_| !is_outdated));
     let outdated = is_outdated.then_some("is-outdated");
     html! {
         <>

@@ -89,7 +89,7 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
     else {
         return false;
     };
-    let is_returned = |state: &M::State| {
+    let explains_output = |state: &M::State| {
         let (_, result) = model.apply(state, input);
         result == *output
     };
@@ -103,7 +103,9 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
             continue;
         }
         match model.written_state(&call.input, call.output.as_ref()) {
-            Some(state) if is_returned(&state) => sources.push(Source { index, is_known: true }),
+            Some(state) if explains_output(&state) => {
+                sources.push(Source { index, is_known: true })
+            }
             // An update whose effect is unknown could have produced this output.
             None if !model.needs_known_write(output) => {
                 sources.push(Source { index, is_known: false });
@@ -112,15 +114,16 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
             _ if call.output.is_some() || model.is_blind_write(&call.input) => {
                 replacements.push(index);
             }
+            // Without a response, it may have left the value as it was.
             _ => {}
         }
     }
 
-    // The explanation names the last source as the writer, so that one must be certain. A source
-    // without a response sorts first, but it precedes no replacement, so the read is not stale.
+    // The explanation names the last source to return as the writer, so that one must be certain.
+    // If a source never returned, it precedes no replacement, and the test below fails anyway.
     let is_explained = match sources.iter().max_by_key(|source| calls[source.index].returned) {
         Some(last) => last.is_known,
-        None => is_returned(&model.initial_state()),
+        None => explains_output(&model.initial_state()),
     };
     is_explained
         && replacements.iter().any(|replacement| {

@@ -99,16 +99,15 @@ fn read_row(
     language: Language,
 ) -> Vec<LinkResult> {
     let listed_name = join_cell_text(name_columns.iter().filter_map(|column| cells.get(*column)));
-    let other_text = join_cell_text(cells.iter());
+    let text_beside_links = join_cell_text(cells.iter());
     let cells = Rc::<[String]>::from(join_surplus_cells(cells, title_count + UNTITLED_COLUMNS_MAX));
     let result = |link: &str, scenario: Result<Scenario>| {
         let signature = scenario.as_ref().map(|scenario| Signature::read(&scenario.annotations));
         let name_in_link = signature.unwrap_or_default().name;
-        let name = [&listed_name, &name_in_link].into_iter().find(|name| !name.is_empty());
         LinkResult {
             line,
             link: link.to_owned(),
-            name: name.unwrap_or(&other_text).clone(),
+            name: student_name(&listed_name, &name_in_link, &text_beside_links).to_owned(),
             name_in_link,
             reason: scenario.as_ref().err().map_or_default(|error| error.render(language)),
             scenario: scenario.ok(),
@@ -124,6 +123,15 @@ fn read_row(
         return vec![result("", Err(Error::new(phrase!("This line has no link."))))];
     }
     links.into_iter().map(|link| result(link, decode_link(link, catalog))).collect()
+}
+
+/// A column of names comes first, then the name that the student typed into the link. Without
+/// either, the rest of the row is all that identifies the student.
+fn student_name<'a>(listed: &'a str, in_link: &'a str, text_beside_links: &'a str) -> &'a str {
+    match (listed, in_link) {
+        ("", "") => text_beside_links,
+        ("", name) | (name, _) => name,
+    }
 }
 
 /// Limits a row to `width` cells, of which the last takes the text of any further ones.
