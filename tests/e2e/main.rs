@@ -105,6 +105,7 @@ mod random_clicks;
 mod random_gestures;
 mod reference;
 mod released;
+mod released_work;
 mod reload;
 mod rendering_cost;
 mod routes;
