@@ -159,6 +159,8 @@ impl Design {
         }
         self.clear_varied(old);
         match vary {
+            // A fault can depose the leader, whose point would then show its successor's latency.
+            Vary::Leader if self.fault.value().is_some() => self.fault = Field::Value(None),
             Vary::LostRegion => self.vary_fault(FaultKind::Crash, LEAD_TIME, language)?,
             Vary::Loss => self.vary_fault(FaultKind::Loss, 0, language)?,
             Vary::Rate => self.prepare_load_test(language)?,

@@ -66,6 +66,14 @@ fn varying_the_rate_turns_costs_on_and_turning_them_off_drops_their_figures() {
 }
 
 #[test]
+fn varying_the_leader_removes_a_fault_that_could_depose_it() {
+    let original = builtin("west-cut-off");
+    let form = edited(&original, &[Edit::Vary(Vary::Leader)]);
+    assert_eq!(form.fault(), Field::Value(None));
+    assert_eq!(edited(&form, &[Edit::Vary(Vary::Nothing)]).fault(), original.fault());
+}
+
+#[test]
 fn a_cost_that_varies_is_set_in_the_script() {
     let form = open("vary t 1us 9us\nraft nodes=3 clients=1\n0 cost message $t\n5s end");
     assert_eq!(form.costs(), Field::InScript);
