@@ -42,6 +42,19 @@ fn a_knee_names_the_window_if_no_resource_is_full() {
 }
 
 #[test]
+fn a_knee_below_the_lowest_rate_has_a_sentence_but_no_line() {
+    let script = format!(
+        "vary rate 300 400\n{RAFT}\n0 cost message 1ms\n\
+         1s probe rate $rate reads 0% timeout 60s\n4s end"
+    );
+    let measured = measure(&script, 1);
+    let table = measured.table();
+    assert_eq!(table.knee_sentences().len(), 1);
+    let picture = CurvePicture { table, width: 800.0, url: None, selected: None }.shape();
+    assert_eq!(count(&picture, &|shape| shape.class() == "curve-knee"), 0);
+}
+
+#[test]
 fn there_is_no_knee_below_saturation_for_a_fault_or_for_a_lack_of_sessions() {
     assert_eq!(knee(RAFT, "0 cost message 1ms", "3 50 100"), None);
     assert_eq!(knee(RAFT, "0 cost message 1ms\n3s crash A", "50 400"), None);

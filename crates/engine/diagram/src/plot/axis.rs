@@ -75,7 +75,8 @@ impl AxisScale {
     }
 
     /// True if a value is within the axis range.
-    pub(crate) fn contains(&self, number: f64) -> bool {
+    #[must_use]
+    pub fn contains(&self, number: f64) -> bool {
         (self.min..=self.max).contains(&number)
     }
 

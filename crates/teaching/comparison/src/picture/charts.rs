@@ -151,8 +151,10 @@ impl CurvePicture<'_> {
         for row in 0..self.table.curve.width() {
             let Some(knee) = self.table.knee(row) else { continue };
             // A row may saturate below the lowest rate, where the axis has no place for it.
-            let x = axis.coordinate(knee.throughput as f64);
-            let Some(x) = x.filter(|x| (LEFT..self.width - MARGIN).contains(x)) else { continue };
+            if !axis.contains(knee.throughput as f64) {
+                continue;
+            }
+            let Some(x) = axis.coordinate(knee.throughput as f64) else { continue };
 
             let label = tr!(self.table.language, "saturates at {rate}/s", rate = knee.throughput);
             let fits = x + 6.0 + HEADING_FONT.width(&label) <= self.width;
