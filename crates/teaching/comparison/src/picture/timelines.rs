@@ -17,8 +17,8 @@ const LANE_PITCH: f64 = 18.0;
 const MARK_THICKNESS: f64 = 13.0;
 /// The width of a column with a median for each lane.
 const MEDIAN_COLUMN: f64 = 60.0;
-/// The width of the last column, with the stale reads and any other failures.
-const FAILURE_COLUMN: f64 = 132.0;
+/// The minimum width of the last column, with the stale reads and any other failures.
+const FAILURE_COLUMN_MIN: f64 = 132.0;
 /// If the lanes would be narrower, a line of text replaces the last column.
 const LANES_WIDTH_MIN: f64 = 300.0;
 /// If they would be narrower than this, the medians are left to the table of all figures.
@@ -108,9 +108,10 @@ impl Columns {
         medians.truncate((room / MEDIAN_COLUMN) as usize);
         let before_medians = width - MARGIN - MEDIAN_COLUMN * medians.len() as f64;
 
-        let has_failures = table.has_requests_for(Figure::StaleReads)
-            || (0..table.results.len()).any(|row| !table.failures(row).is_empty());
-        let before_failures = before_medians - FAILURE_COLUMN;
+        let failures = Vec::from_iter((0..table.results.len()).flat_map(|row| table.failures(row)));
+        let has_failures = table.has_requests_for(Figure::StaleReads) || !failures.is_empty();
+        let widths = failures.iter().map(|(_, failure)| SMALL_FONT.width(failure) + MARGIN / 2.0);
+        let before_failures = before_medians - widths.fold(FAILURE_COLUMN_MIN, f64::max);
         let has_failure_column = has_failures && before_failures - left >= LANES_WIDTH_MIN;
         let right = if has_failure_column { before_failures } else { before_medians };
         Self { left, right: right.max(left + MARK_THICKNESS), medians, has_failure_column }
