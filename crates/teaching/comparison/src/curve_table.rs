@@ -64,8 +64,8 @@ impl<'a> CurveTable<'a> {
         }
         tr!(
             self.language,
-            "The model has an idle cluster, no reconnection time, and Quorate's own default \
-             timeouts. These figures do not rank real systems."
+            "The model has an idle cluster and no reconnection time, and any default timeouts are \
+             Quorate's own. These figures do not rank real systems."
         )
     }
 
