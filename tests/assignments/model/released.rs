@@ -70,6 +70,11 @@ fn sequences_of_1_11_keep_their_correct_grades() {
     check_record("1.11.0", |desk, decisions| desk.saved = decisions);
 }
 
+#[test]
+fn sequences_of_1_12_keep_their_correct_grades() {
+    check_record("1.12.0", |desk, decisions| desk.saved = decisions);
+}
+
 /// `restore` gives a desk the decisions that the release stored.
 fn check_record(version: &str, restore: fn(&mut Desk, Decisions)) {
     let path = quorate_tests::repository().join(format!("tests/released/sequences-{version}.txt"));

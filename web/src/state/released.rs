@@ -12,7 +12,7 @@ use crate::state::{
 };
 
 /// Each case is a fragment, a query string and the expected canonical fragment.
-const URLS: [(&str, &str, &str); 44] = [
+const URLS: [(&str, &str, &str); 46] = [
     ("", "", "#/"),
     ("#/", "", "#/"),
     ("#/gallery", "", "#/gallery"),
@@ -27,6 +27,8 @@ const URLS: [(&str, &str, &str); 44] = [
     ("", "?s=1.some~400.end&fbclid=x", "#/lab?s=1.some~400.end"),
     ("#/compare?s=1.some~400.end", "", "#/compare?s=1.some~400.end"),
     ("#/compare/west-cut-off", "", "#/compare/west-cut-off"),
+    ("#/compare/lost-region?point=2", "", "#/compare/lost-region?point=2"),
+    ("#/compare?s=z1.some.end&point=2", "", "#/compare?s=z1.some.end&point=2"),
     ("#/experiment", "", "#/experiment/"),
     ("#/experiment/raft-election", "", "#/experiment/raft-election"), // tidy: an experiment's name
     ("#/experiment/swim?nodes=8", "", "#/experiment/swim?nodes=8"),   // tidy: an experiment's name
