@@ -104,7 +104,7 @@ fn is_stale<M: Model>(model: &M, history: &HistoryOf<M>, read: usize) -> bool {
         }
         match model.written_state(&call.input, call.output.as_ref()) {
             Some(state) if explains_output(&state) => {
-                sources.push(Source { index, is_known: true })
+                sources.push(Source { index, is_known: true });
             }
             // An update whose effect is unknown could have produced this output.
             None if !model.needs_known_write(output) => {
