@@ -16,6 +16,9 @@ use crate::{Field, Refusal};
 const WRITES_BEFORE_LOSS: f64 = 10.0;
 const WRITES_AFTER_LOSS: f64 = 40.0;
 
+/// The earliest start of the requests when their rate varies. Between continents, Totem needs
+/// seconds to form its first ring, which would lower its throughput and hide its knee.
+const LOAD_TEST_START: Tick = 6 * SECOND;
 /// The period of the requests when their rate varies. At thousands a second, a longer one would
 /// keep the user waiting.
 const LOAD_TEST_TIME: Tick = 2 * SECOND;
@@ -135,6 +138,7 @@ impl Design {
         };
         *fault = None;
         let requests = self.requests.edit(language)?;
+        requests.from = requests.from.max(LOAD_TEST_START);
         let until = requests.from + LOAD_TEST_TIME;
         requests.until = Some(until);
         requests.add_option("keys", LOAD_TEST_KEYS.to_string());

@@ -1,7 +1,7 @@
 //! Single edits, and the built-in scripts.
 
 use quorate_catalog::CLIENT_SCENARIOS;
-use quorate_comparison::{Deployment, Figure};
+use quorate_comparison::{Deployment, Figure, RowRun, Table};
 use quorate_core::Language;
 use quorate_deployment_form::{CostOption, Edit, FaultKind, Field, Form, Vary};
 
@@ -63,6 +63,20 @@ fn varying_the_rate_turns_costs_on_and_turning_them_off_drops_their_figures() {
     // Passing the choice with the arrow keys leaves no trace.
     let passed = edited(&form, &[Edit::Vary(Vary::Nothing)]);
     assert_eq!(passed.curve().points, builtin("west-cut-off").curve().points);
+}
+
+#[test]
+fn varying_the_rate_gives_a_distant_ring_time_to_form() {
+    let form = open(
+        "totem nodes=5 clients=3\n0 site east ABX\n0 site central CDY\n0 site west EZ\n\
+         0 delay east-central 40ms\n0 delay central-west 80ms\n0 delay east-west 115ms\n\
+         2s probe rate 30\n15s probe off\n18s end",
+    );
+    let form = edited(&form, &[Edit::Vary(Vary::Rate)]);
+    let comparison = &form.curve().points[0];
+    let results = &[RowRun::complete(&comparison.rows[0])];
+    let table = Table { comparison, results, spreads: &[], language: Language::English };
+    assert_eq!(table.warnings(0), [""; 0]);
 }
 
 #[test]
