@@ -56,8 +56,8 @@ impl BrokenAssumption {
                 command = Argument::Literal(id)
             ),
             Cause::Overload => text!(
-                "{node} was overloaded at {time}. This algorithm assumes that messages arrive on \
-                 time."
+                "{node} was overloaded at {time}. Progress is not guaranteed while messages are \
+                 late."
             ),
             Cause::PartialPartition => text!(
                 "A partition was one-way or partial at {time}. Many algorithms do not guarantee \
