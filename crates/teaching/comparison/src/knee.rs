@@ -16,7 +16,7 @@ const FULL_LOAD_PERCENT: u64 = 90;
 pub struct Knee {
     /// Its highest median throughput, in requests per second.
     pub throughput: u64,
-    /// What limits it at the lowest rate that saturates it.
+    /// What limits it at the lowest rate that saturates it and shows a limit.
     pub limit: Limit,
 }
 
@@ -49,7 +49,8 @@ impl CurveTable<'_> {
             return None;
         }
 
-        let limit = limit(results.iter().find(|result| is_saturated(result))?)?;
+        // Just beyond the knee, the queue may still be too short to show what limits the row.
+        let limit = results.into_iter().filter(|result| is_saturated(result)).find_map(limit)?;
         let ranges = self.points().filter_map(|point| point.spread(row, None, Figure::Throughput));
         let Value::Number(tenths) = ranges.map(|range| range.median).max()? else { return None };
         Some(Knee { throughput: (tenths + 5) / 10, limit })

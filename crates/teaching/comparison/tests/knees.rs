@@ -42,6 +42,17 @@ fn a_knee_names_the_window_if_no_resource_is_full() {
 }
 
 #[test]
+fn a_higher_rate_names_the_limit_if_the_first_queue_is_too_short() {
+    let script = "vary rate 250 1000\ntotem nodes=5 clients=3 delay=1-2ms\n\
+        0 site east ABX\n0 site central CDY\n0 site west EZ\n\
+        0 delay east-central 40ms\n0 delay central-west 80ms\n0 delay east-west 115ms\n\
+        0 cost message 100us entry 100us\n\
+        6s probe rate $rate reads 50% keys 10 timeout 10s\n8s probe off\n18s end";
+    let knee = measure(script, 1).table().knee(0);
+    assert_eq!(knee.map(|knee| knee.limit), Some(Limit::Window));
+}
+
+#[test]
 fn a_knee_below_the_lowest_rate_has_a_sentence_but_no_line() {
     let script = format!(
         "vary rate 300 400\n{RAFT}\n0 cost message 1ms\n\
