@@ -191,7 +191,11 @@ mod smoke {
         wait_for_caption(&page, "SET x 7 succeeded");
 
         page.find("button", "Crash the leader").click();
-        wait_for_caption(&page, "leads term 2");
+        // The time of the click decides the new term, because the vote may split.
+        page.wait_until(
+            "a new leader",
+            "return /[B-E] leads term/.test(document.querySelector('.live-caption').innerText)",
+        );
         assert_eq!(page.state()["nodes"][0]["status"], "crashed");
         page.press(" "); // the same button still has focus
         page.find("button", "Play");
