@@ -30,6 +30,15 @@ fn recipes_for_any_seed() {
     recipes.map(|recipe: Recipe| recipe.text()).for_each(|text| check_input(text));
 }
 
+/// With one voter, these disks are unreachable. That is only a warning, and the run is unsafe.
+#[test]
+fn an_unreachable_initial_state_may_violate_safety() {
+    let link = "1.zab.n5.c1.x3.d10-40.w0.Pobservers-4~0.init.A.1-1~0.init.B.1-1-1~0.init.C.1-2\
+                ~0.init.D.1-2~0.init.E.1_a2~900.X.L.S7~1000.end";
+    let scenario = decode(link, PROTOCOLS).expect("a valid link").scenario;
+    check_run(link, &scenario);
+}
+
 /// The event limit per scenario, which is enough for elections, writes and retries.
 const EVENTS_MAX: u64 = 400;
 /// The message limit for sequence diagrams.
@@ -61,8 +70,9 @@ fn end_time(scenario: &Scenario) -> Timestamp {
     scenario.end.unwrap_or(Timestamp::at(3_600 * SECOND))
 }
 
-/// Checks that the safety properties hold, provided that no bug is enabled, disks are durable and
-/// the protocol uses its default transport. Protocols that use leases also require accurate clocks.
+/// Checks that the safety properties hold, provided that no bug is enabled, the initial state is
+/// reachable, disks are durable and the protocol uses its default transport. Protocols that use
+/// leases also require accurate clocks.
 fn check_safety(text: &str, scenario: &Scenario, world: &World) {
     let setup = &scenario.setup;
     let is_within_fault_model = |action: &Action| match action {
@@ -77,7 +87,9 @@ fn check_safety(text: &str, scenario: &Scenario, world: &World) {
     let default_transport = Setup::new(setup.protocol, setup.seed).network.transport;
     let is_correct_setup =
         setup.bugs.is_empty() && setup.network.transport.is_equivalent_to(default_transport);
+    let disks = setup.initial_disks(scenario.actions.iter().map(|scheduled| &scheduled.action));
     if is_correct_setup
+        && disks.problems(setup).is_empty()
         && scenario.actions.iter().all(|scheduled| is_within_fault_model(&scheduled.action))
     {
         for verdict in world.verdicts() {
