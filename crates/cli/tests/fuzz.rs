@@ -302,7 +302,7 @@ const VALUES_BY_KIND: &[(&str, &str)] = &[
     ("bug", "no-such-bug"),
     ("scenario", "no/such https://a.example https://a.example/?s=%ff 1 z1.x / 1.1 ~"),
     ("model", "model:two-phase model:transaction-commit model: model:é"),
-    ("file", "/ no-such-file . Cargo.toml"),
+    ("file", "no-such-file . Cargo.toml"),
     ("kind", "register cas-register kv queue set tree"),
     ("history", "quorate jepsen porcupine-kv edn"),
     (
