@@ -6,10 +6,6 @@ use serde_json::json;
 use crate::page::{Page, PageBuilder};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
-/// A run in which the number of messages in flight grows without bound.
-const MESSAGE_FLOOD: &str =
-    "1.rumor.n64.c16.w1.u1000.Pperiod-10.Pk-8.Pmode-pushpull.Phunt-16~9000.end";
-
 /// Waits for a notice that contains `text`.
 fn wait_for_notice(page: &Page, text: &str) {
     let script =
@@ -19,9 +15,12 @@ fn wait_for_notice(page: &Page, text: &str) {
 
 #[test]
 fn oversized_run_stops_and_can_rewind() {
-    let page = PageBuilder::new(&format!("#/lab?s={MESSAGE_FLOOD}")).open();
-    page.wait_until("the run", "return window.quorate !== undefined");
-    // Reaching the limit takes about ten seconds on an idle machine.
+    // The messages multiply until 50,000 are in flight with 8 nodes, and 500,000 with 64.
+    let nodes = by_tier(8, 64);
+    let flood = format!("1.rumor.n{nodes}.c16.w1.u1000.Pperiod-10.Pk-8.Pmode-pushpull.Phunt-16");
+    let page = PageBuilder::new(&format!("#/lab?s={flood}~9000.end")).open();
+    // The larger run can take minutes on a loaded machine. It delays the download of the scripting
+    // API for most of that time, so this wait must not use the API.
     let stopped = (0..6).any(|_| {
         // The run may reach either the memory limit or the message limit first.
         let has_notice =
@@ -29,7 +28,7 @@ fn oversized_run_stops_and_can_rewind() {
         page.wait(|| (page.evaluate(has_notice) == json!(true)).then_some(())).is_some()
     });
     assert!(stopped, "the run should stop at the size limit");
-    page.evaluate("quorate.seek(200)");
+    page.evaluate("window.quorate.seek(200)");
     page.wait_for("the seek to finish", |state| state["time"].as_f64() == Some(200.0));
     page.wait_until("the notice to close", "return document.querySelector('.notice') === null");
 }
