@@ -278,6 +278,23 @@ fn an_assignment_is_linked_and_graded_from_a_directory() {
     assert!(stderr(&quorate(&["grade", &submitted])).contains("--assignment"));
 }
 
+#[cfg(unix)]
+#[test]
+fn a_directory_with_too_many_files_is_rejected() {
+    // Five links to the directory itself give 390,625 paths of the maximum depth.
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("many-files");
+    let _ = std::fs::remove_dir_all(&directory);
+    std::fs::create_dir_all(&directory).expect("a directory");
+    for number in 0..5 {
+        std::os::unix::fs::symlink(".", directory.join(number.to_string())).expect("a link");
+    }
+    let output = quorate(&["grade", &directory.to_string_lossy()]);
+    // A tool that follows links must not find them in the target directory.
+    std::fs::remove_dir_all(&directory).expect("a removable directory");
+    assert_eq!((output.status.code(), &*stdout(&output)), (Some(2), ""));
+    assert!(stderr(&output).contains("directory has more than"), "{}", stderr(&output));
+}
+
 #[test]
 fn free_text_scores_are_imported_only_with_the_scores_option() {
     use quorate_assignment::{Response, StudentCopy, Submission};

@@ -13,6 +13,8 @@ use crate::{CliError, input};
 
 /// The maximum directory depth, which also ends a cycle of symbolic links.
 const DEPTH_MAX: usize = 8;
+/// The maximum number of files below a directory, so that a mistaken `/` or `~` is rejected early.
+const FILES_MAX: usize = 100_000;
 
 /// Reads the inputs. A file that is not text becomes an unreadable input, because students can
 /// upload anything. It is an error only if it is the sole input or a `--scores` file.
@@ -44,6 +46,12 @@ pub(super) fn read(arguments: &[String], scores: &[String]) -> Result<Vec<Input>
 fn add_directory(directory: &Path, inputs: &mut Vec<Input>) -> Result<(), CliError> {
     let mut paths = Vec::new();
     list_files(directory.to_owned(), DEPTH_MAX, &mut paths);
+    if paths.len() > FILES_MAX {
+        let reason = tr!(language(), "the directory has more than {max} files", max = FILES_MAX);
+        return Err(CliError::new(reason)
+            .at(&directory.to_string_lossy())
+            .help(tr!(language(), "pass only the directory that holds the submissions")));
+    }
     // Only the names below the directory can be in another encoding.
     let names = paths.iter().map(|path| path.strip_prefix(directory).unwrap_or(path));
     let names = Vec::from_iter(names.map(|path| RawName {
@@ -58,7 +66,11 @@ fn add_directory(directory: &Path, inputs: &mut Vec<Input>) -> Result<(), CliErr
     Ok(())
 }
 
+/// Appends the files at or below `path`, and stops once there are more than [`FILES_MAX`].
 fn list_files(path: PathBuf, depth: usize, files: &mut Vec<PathBuf>) {
+    if files.len() > FILES_MAX {
+        return;
+    }
     let Some(entries) = path.read_dir().ok().filter(|_| depth > 0) else { return files.push(path) };
     let entries = entries.flatten().filter(|it| !is_system_file(&it.file_name().to_string_lossy()));
     let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
