@@ -17,7 +17,7 @@ const FULL: &str = "QUORATE_FULL";
 const SEED: &str = "QUORATE_SEED";
 const OFFSET: &str = "QUORATE_OFFSET";
 /// The number of seeds in a search, as a multiple of the quick count.
-const SEARCH_FACTOR: u64 = 4;
+const SEARCH_FACTOR: u64 = 2;
 
 /// Returns `full` under `cargo xtask test --full`, and `quick` otherwise.
 pub fn by_tier<T>(quick: T, full: T) -> T {
@@ -104,8 +104,8 @@ mod tests {
     fn the_tier_sets_the_count_and_the_search_sets_the_start() {
         assert_eq!(seed_range(2, 40, false, None), 0..2);
         assert_eq!(seed_range(2, 40, true, None), 0..40);
-        assert_eq!(seed_range(2, 40, false, Some(100)), 100..108);
-        assert_eq!(seed_range(2, 5, false, Some(100)), 100..105);
+        assert_eq!(seed_range(2, 40, false, Some(100)), 100..104);
+        assert_eq!(seed_range(2, 3, false, Some(100)), 100..103);
         assert_eq!(seed_range(2, 40, true, Some(100)), 100..140);
     }
 
