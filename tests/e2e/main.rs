@@ -3,7 +3,7 @@
 //! | Tests | Build | Run by |
 //! |---|---|---|
 //! | In a `smoke` module: one for each page and interface | Development | `cargo xtask test` |
-//! | The others, with the samples that [`tiers`] selects | Production | `.ci/run` |
+//! | The others, as [`tiers`] and `long.txt` sample them | Production | `.ci/run` |
 //! | Also all cases, all audits and the ignored tests | Both | `cargo xtask test --full` |
 //! | `benchmark_*`, `generator_*` and `soak` | Production | Their own commands |
 //!

@@ -1,5 +1,7 @@
 //! The repository's checks.
 
+use std::env;
+
 use xshell::Cmd;
 
 use crate::install::{self, WASM};
@@ -17,6 +19,8 @@ use Tier::{Ci, Full, Quick};
 const CI_PACKAGES: &str = "content-build page-builder quorate-bench quorate-search quorate-web \
                            site-builder translations yew-patch";
 const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"];
+/// With all the long browser tests, `.ci/run` would exceed its 90 minutes on two slow cores.
+const LONG_TEST_TURNS: usize = 4;
 
 /// Selects every package except [`CI_PACKAGES`] and xtask, whose tests are the conventions.
 fn product_packages() -> Vec<&'static str> {
@@ -32,8 +36,23 @@ pub(crate) fn ci_packages() -> Vec<&'static str> {
 
 /// The name filters of the tests that the quick tier leaves to the CI tier.
 fn slow_test_filters() -> impl Iterator<Item = &'static str> {
-    let lines = include_str!("../../../../tests/slow.txt").lines();
-    lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
+    name_filters(include_str!("../../../../tests/slow.txt"))
+}
+
+/// The name filters of the browser tests that take turns in the CI tier.
+fn long_test_filters() -> impl Iterator<Item = &'static str> {
+    name_filters(include_str!("../../../../tests/e2e/long.txt"))
+}
+
+/// The filters of the long browser tests whose turn it is not.
+fn long_tests_to_skip(offset: usize) -> Vec<&'static str> {
+    let filters = long_test_filters().enumerate();
+    let skipped = filters.filter(|(index, _)| index % LONG_TEST_TURNS != offset % LONG_TEST_TURNS);
+    skipped.map(|(_, filter)| filter).collect()
+}
+
+fn name_filters(list: &str) -> impl Iterator<Item = &str> {
+    list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -332,7 +351,16 @@ fn smoke_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
 }
 
 fn browser_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
-    run_in_browser(repository, tier, &["--skip", "smoke::", "--skip", "engines::"])
+    let mut skipped = vec!["smoke::", "engines::"];
+    if tier == Ci {
+        let offset = env::var("QUORATE_OFFSET").map_or(Ok(0), |text| text.parse());
+        let offset = offset.map_err(|_| Failure::new("QUORATE_OFFSET must be a number"))?;
+        let long_tests = long_tests_to_skip(offset);
+        println!("Long tests that are not run with this offset:\n  {}", long_tests.join("\n  "));
+        skipped.extend(long_tests);
+    }
+    let filter = Vec::from_iter(skipped.into_iter().flat_map(|name| ["--skip", name]));
+    run_in_browser(repository, tier, &filter)
 }
 
 fn firefox_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
@@ -387,4 +415,30 @@ pub(crate) fn platform(repository: &Repository) -> Result<(), Failure> {
     };
     step("CLI tests", || test("cli").run())?;
     step("released links", || test("workspace").arg("released").run())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_long_browser_test_runs_with_one_offset_in_four() {
+        for filter in long_test_filters() {
+            let is_run = |offset: &usize| {
+                long_tests_to_skip(*offset).iter().all(|skipped| !filter.contains(skipped))
+            };
+            assert_eq!((10..10 + LONG_TEST_TURNS).filter(is_run).count(), 1, "{filter}");
+        }
+    }
+
+    #[test]
+    fn each_long_browser_test_exists() -> Result<(), Failure> {
+        let repository = Repository::find()?;
+        for filter in long_test_filters() {
+            let (module, name) = filter.split_once("::").expect("a filter starts with its module");
+            let source = std::fs::read_to_string(repository.path(format!("tests/e2e/{module}.rs")));
+            assert!(source.is_ok_and(|text| text.contains(&format!("fn {name}("))), "{filter}");
+        }
+        Ok(())
+    }
 }

@@ -171,7 +171,7 @@ fn summary(selection: Selection, outcomes: &[Outcome], total: Duration) -> Strin
         let omitted = all_checks().filter(|check| check.tier == tier && !selection.includes(check));
         let mut names: Vec<&str> = omitted.map(|check| check.name).collect();
         if tier == Tier::Full && selection.tier != Tier::Full {
-            names.push("full seed counts and matrices, ignored tests");
+            names.push("full seed counts and matrices, most long browser tests, ignored tests");
         }
         if !names.is_empty() {
             let command = Selection { tier, part: None }.command();
