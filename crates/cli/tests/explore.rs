@@ -170,7 +170,8 @@ fn only_exhaustive_search_reports_that_a_property_holds() {
         let line = format!("1.two-phase-commit.n2.c1.w0.k0 {options}");
         let (report, _) = explore(&line.split(' ').collect::<Vec<_>>());
         assert_eq!(["AC1", "Blocked", "AC5"].map(|id| &report["conclusions"][id]), conclusions);
-        assert_eq!(report["verdicts"]["AC1"], "holds", "the released value must not change");
+        let verdict = if report["complete"] == true { "holds" } else { "not_checked" };
+        assert_eq!(report["verdicts"]["AC1"], verdict, "{options}");
         let (text, _) = explore_text(&line);
         for (id, label) in ["AC1", "Blocked"].into_iter().zip(labels) {
             let mut lines = text.lines().filter(|line| line.trim_start().starts_with(label));
@@ -184,6 +185,7 @@ fn a_search_that_stops_at_a_violation_proves_no_other_property() {
     let (report, _) = explore(&["1.raft.n2.c0.Br2", "--crashes", "1", "--timers", "2"]);
     assert_eq!(report["conclusions"]["VoteOnce"], "violated");
     assert_eq!(report["conclusions"]["LogMatching"], "not_violated_so_far");
+    assert_eq!(report["verdicts"]["LogMatching"], "not_checked");
 }
 
 #[test]

@@ -295,11 +295,22 @@ fn duplicates_do_not_multiply_around_a_ring() {
     assert!(status == Some(0) && report["events"].as_u64() < Some(5_000), "{report}");
 }
 
+/// A run whose messages multiply until it is stopped.
+const FLOOD: &str = "1.rumor.n8.c16.w100u.Pperiod-10.Pk-8.Pmode-pushpull~3600000.end";
+
+#[test]
+fn unfinished_run_proves_no_safety_property() {
+    let output = quorate(&["run", FLOOD, "--json"]);
+    let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!(report["unfinished"], true);
+    assert_eq!(report["verdicts"]["KnowsExact"], "not_checked");
+    assert_eq!(report["verdicts"]["Spread"], "holds", "it has already occurred");
+}
+
 #[test]
 fn exploding_run_stops_at_the_message_limit() {
-    let flood = "1.rumor.n8.c16.w100u.Pperiod-10.Pk-8.Pmode-pushpull~3600000.end";
     for (command, status) in [("run", 3), ("explore", 2)] {
-        let output = quorate(&[command, flood, "--quiet"]);
+        let output = quorate(&[command, FLOOD, "--quiet"]);
         let warning = String::from_utf8_lossy(&output.stderr);
         assert!(warning.contains("message limit reached"), "{warning}");
         assert_eq!(output.status.code(), Some(status));

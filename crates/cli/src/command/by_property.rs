@@ -14,6 +14,15 @@ impl<T> ByProperty<T> {
     }
 }
 
+/// The value of a property in `verdicts`. If the check `is_partial`, the part that was left out
+/// could violate the property, so the value is never `holds`.
+pub(super) const fn verdict_id(status: PropertyStatus, is_partial: bool) -> &'static str {
+    match status {
+        PropertyStatus::Holds if is_partial => "not_checked",
+        _ => status.id(),
+    }
+}
+
 impl ByProperty<String> {
     /// Lists the properties that are not applicable, each with the reason in English.
     pub(super) fn not_applicable(

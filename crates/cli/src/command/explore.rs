@@ -19,7 +19,7 @@ use quorate_scenario::custom::Host;
 use quorate_simulator::Timestamp;
 use serde::Serialize;
 
-use super::by_property::ByProperty;
+use super::by_property::{ByProperty, verdict_id};
 use super::{GlobalOptions, Out};
 use crate::arguments::{number, one_of, parse_time};
 use crate::drive::{replay, replay_link};
@@ -154,8 +154,8 @@ struct ExploreReport {
     complete: bool,
     seconds: f64,
     verdicts: ByProperty<&'static str>,
-    /// The conclusion for each property. Unlike `verdicts`, this field reports `holds` only if the
-    /// search was exhaustive.
+    /// The conclusion for each property. Unlike `verdicts`, it tells an incomplete check from a
+    /// skipped one.
     conclusions: ByProperty<&'static str>,
     /// Whether the search reached a state in which the protocol has made progress. `null` for a
     /// built-in model.
@@ -474,6 +474,10 @@ const fn bound_id(bound: Bound) -> &'static str {
 fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) -> ExploreReport {
     let progress = exploration.progress();
     let statuses = || exploration.results().map(|verdict| (verdict.property.id, verdict.status));
+    let verdicts =
+        statuses().zip(exploration.conclusions()).map(|((id, status), (_, conclusion))| {
+            (id, verdict_id(status, conclusion == Conclusion::NotViolatedSoFar))
+        });
     let conclusions =
         exploration.conclusions().map(|(property, conclusion)| (property.id, conclusion.id()));
     let scope = exploration.scope();
@@ -486,7 +490,7 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
         depth: progress.depth,
         complete: exploration.status() == SearchStatus::Complete,
         seconds,
-        verdicts: ByProperty(statuses().map(|(id, status)| (id, status.id())).collect()),
+        verdicts: ByProperty(verdicts.collect()),
         conclusions: ByProperty(conclusions.collect()),
         success_case: exploration.success_case().map(|case| SuccessCase {
             description: case.description.as_str(Language::English),

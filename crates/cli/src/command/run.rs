@@ -15,7 +15,7 @@ use quorate_scenario::custom::Host;
 use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
 use serde::Serialize;
 
-use super::by_property::ByProperty;
+use super::by_property::{ByProperty, verdict_id};
 use super::compare::compare_script;
 use super::export::{Format, SvgOptions, last_tick, write};
 use super::{GlobalOptions, Out, ScenarioSource};
@@ -130,7 +130,7 @@ struct RunReport {
     #[serde(skip_serializing_if = "Option::is_none")]
     clients: Option<Clients>,
     outcome: final_state::OutcomeReport,
-    /// True if the run stopped before its end time, in which case the verdicts are provisional.
+    /// True if the run stopped before its end time.
     #[serde(skip_serializing_if = "is_false")]
     unfinished: bool,
     /// The actions that had no effect.
@@ -466,6 +466,10 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
     let world = &outcome.world;
     let verdicts = world.verdicts();
     let id = |position: usize| verdicts.get(position).map_or("unknown", |it| it.property.id);
+    let verdict_ids = world.results().map(|verdict| {
+        let is_partial = !outcome.finished && !has_occurred(&verdict);
+        (verdict.property.id, verdict_id(verdict.status, is_partial))
+    });
     let pending_obligations = world.results().filter_map(|verdict| {
         let PropertyStatus::Pending(goal) = verdict.status else { return None };
         let reason = goal.reason.map(|it| it.render(Language::English));
@@ -495,7 +499,7 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
         digest: format_digest(world.digest()),
         events: world.events(),
         time: last_tick(scenario, outcome),
-        verdicts: ByProperty(world.results().map(|it| (it.property.id, it.status.id())).collect()),
+        verdicts: ByProperty(verdict_ids.collect()),
         owed: ByProperty(pending_obligations.collect()),
         not_checked: NotChecked::new(world.not_checked()),
         not_applicable: ByProperty::not_applicable(
