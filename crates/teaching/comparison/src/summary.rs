@@ -51,9 +51,15 @@ impl CurveTable<'_> {
         let language = self.language;
         let plotted = self.curve.plot[0];
         let figure = plotted.heading().as_str(language);
-        let medians = || self.medians(plotted);
+        // A selected point replaces the regions' bars, and the charts are for all clients together.
+        let medians: Vec<Value> = if self.first_selection().is_some() {
+            let ranges = self.spreads.iter().filter_map(|spread| spread.range(plotted, None));
+            ranges.map(|range| range.median).collect()
+        } else {
+            self.medians(plotted).collect()
+        };
         let format = |value| plotted.format(value, language);
-        match medians().min().zip(medians().max()) {
+        match medians.iter().copied().min().zip(medians.iter().copied().max()) {
             None => tr!(language, "{figure} is unknown."),
             Some((min, max)) if format(min) == format(max) => {
                 tr!(language, "{figure}: {value} throughout.", value = format(min))
@@ -74,7 +80,7 @@ impl CurveTable<'_> {
         }
     }
 
-    /// Every known median of a figure that the picture shows.
+    /// Every known median of a figure that a picture with bars shows.
     pub(crate) fn medians(&self, figure: Figure) -> impl Iterator<Item = Value> {
         self.curve.rows().zip(self.spreads).flat_map(move |(row, spread)| {
             // A verdict states the stall of all clients, which can exceed that of each region.

@@ -225,3 +225,17 @@ fn an_export_has_the_question_the_answer_and_the_footnote() {
         assert_eq!(count(&shape, &|part| part.tag() == "a"), 0);
     }
 }
+
+#[test]
+fn the_summary_includes_a_distant_region_only_if_it_has_a_bar() {
+    let summary = |cost: &str| {
+        let script = format!(
+            "vary rate 30 60\nplot write_p50\nraft nodes=3 clients=3 delay=1ms disk=1ms\n\
+             0 site near ABCXY\n0 site far Z\n0 delay near-far 100ms\n{cost}\n\
+             1s probe rate $rate reads 0%\n3s probe off\n4s end"
+        );
+        measure(&script, 1).table().summary()
+    };
+    expect!["Median write ranged from 5 ms to 203 ms."].assert_eq(&summary(""));
+    expect!["Median write ranged from 5 ms to 7 ms."].assert_eq(&summary("0 cost message 1us"));
+}
