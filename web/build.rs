@@ -6,6 +6,8 @@ fn main() {
     if std::env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo::rustc-link-arg-bin=web=--emit-relocs");
     } else if std::env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|it| it == "wasm32") {
+        // The development build is stripped, but wasm-bindgen reads this section.
+        println!("cargo::rustc-link-arg-bin=web=--keep-section=target_features");
         quorate_i18n::po::write_embedded();
     }
 }
