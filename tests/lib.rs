@@ -3,6 +3,13 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+// The browser tests use these, but Cargo looks only here for a use of a normal dependency.
+#[cfg(feature = "e2e")]
+use {
+    fantoccini as _, http as _, hyper_util as _, idna_adapter as _, static_server as _, tokio as _,
+    url as _,
+};
+
 /// Returns the repository root.
 #[must_use]
 pub fn repository() -> PathBuf {

@@ -23,6 +23,9 @@ pub mod settings;
 pub mod slow_links;
 pub mod transcripts;
 
+// This dependency has no code, and only selects features.
+use workspace_features as _;
+
 /// Generates the tests `conformance::ID::CHECK` for a crate's protocols.
 ///
 /// Each entry is `ID: TYPE,`, as in the catalog. `ID` is the protocol's ID with `-` replaced by
