@@ -561,7 +561,7 @@ impl Page {
     /// Asserts that axe-core finds no violations of its WCAG 2.2 AA and best-practice rules.
     pub(crate) fn assert_accessible(&self) {
         self.flush_layout();
-        let file = target("tools/axe.min.js");
+        let file = target("tools/javascript/node_modules/axe-core/axe.min.js");
         let axe = fs::read_to_string(&file).expect("axe-core is missing; run `.ci/run`");
         if self.evaluate("return 'axe' in window") == false {
             self.evaluate(&axe);

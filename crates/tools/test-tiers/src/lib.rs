@@ -3,8 +3,9 @@
 //! | Variable | Set by | Effect |
 //! |---|---|---|
 //! | `QUORATE_FULL=1` | `cargo xtask test --full` | Selects the full counts and matrices |
-//! | `QUORATE_SEED=N` | The search in `.ci/run` | Starts [`seeds`] at N, and runs more of them |
-//! | `QUORATE_OFFSET=N` | `.ci/run` | Selects the cases that [`sample`] returns |
+//! | `QUORATE_SEED=N` | `cargo xtask search` | Starts [`seeds`] at N, and runs more of them |
+//!
+//! Without them, the seeds and the samples are fixed, so a test gives the same result every time.
 //!
 //! The search runs the tests whose names contain `any_seed`. Use that name for a claim that must
 //! hold for every seed. A test that needs particular seeds, for example to find a bug, scales its
@@ -15,7 +16,6 @@ use std::{env, thread};
 
 const FULL: &str = "QUORATE_FULL";
 const SEED: &str = "QUORATE_SEED";
-const OFFSET: &str = "QUORATE_OFFSET";
 /// The number of seeds in a search, as a multiple of the quick count.
 const SEARCH_FACTOR: u64 = 2;
 
@@ -31,19 +31,14 @@ pub fn by_tier<T>(quick: T, full: T) -> T {
 /// Panics if `QUORATE_SEED` is not a 32-bit number.
 #[must_use]
 pub fn seeds(quick: u64, full: u64) -> Range<u64> {
-    seed_range(quick, full, is_full(), read_number(SEED))
+    print_repeat_command();
+    seed_range(quick, full, is_full(), first_seed())
 }
 
-/// Returns one in `stride` of the cases, or all of them in the full tier.
-///
-/// The offset selects cases but changes none, so a test that passes in the full tier passes with
-/// every offset.
-///
-/// # Panics
-///
-/// Panics if `QUORATE_OFFSET` is not a 32-bit number.
+/// Returns the first case and one in `stride` after it, or all of them in the full tier.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>, stride: usize) -> Vec<T> {
-    every_nth(Vec::from_iter(cases), by_tier(stride, 1), read_number(OFFSET).unwrap_or(0))
+    print_repeat_command();
+    cases.into_iter().step_by(by_tier(stride, 1)).collect()
 }
 
 /// Returns the number of cases for a property-based test, which `PROPTEST_RNG_SEED` seeds.
@@ -63,18 +58,16 @@ fn is_full() -> bool {
     env::var_os(FULL).is_some_and(|value| value == "1")
 }
 
-fn read_number(name: &str) -> Option<u32> {
-    // The test harness shows this output only if the test fails.
-    println!("To repeat this test: {}", repeat_command());
-    env::var(name).ok().map(|text| {
-        text.parse().unwrap_or_else(|_| panic!("{name} must be a number below 2^32, not `{text}`"))
-    })
+fn first_seed() -> Option<u32> {
+    let text = env::var(SEED).ok()?;
+    Some(
+        text.parse().unwrap_or_else(|_| panic!("{SEED} must be a number below 2^32, not `{text}`")),
+    )
 }
 
-fn every_nth<T>(cases: Vec<T>, stride: usize, offset: u32) -> Vec<T> {
-    // A list that is shorter than the stride must still yield a case.
-    let first = offset as usize % cases.len().clamp(1, stride);
-    cases.into_iter().skip(first).step_by(stride).collect()
+/// The test harness shows this output only if the test fails.
+fn print_repeat_command() {
+    println!("To repeat this test: {}", repeat_command());
 }
 
 fn seed_range(quick: u64, full: u64, is_full: bool, first: Option<u32>) -> Range<u64> {
@@ -90,7 +83,7 @@ fn seed_range(quick: u64, full: u64, is_full: bool, first: Option<u32>) -> Range
 fn repeat_command() -> String {
     let assignment = |name| Some(format!("{name}={} ", env::var(name).ok()?));
     let variables: String =
-        [FULL, SEED, OFFSET, "PROPTEST_RNG_SEED"].into_iter().filter_map(assignment).collect();
+        [FULL, SEED, "PROPTEST_RNG_SEED"].into_iter().filter_map(assignment).collect();
     let package = env::var("CARGO_PKG_NAME").map_or_default(|name| format!(" -p {name}"));
     // The test harness names each thread after its test.
     format!("{variables}cargo test{package} {}", thread::current().name().unwrap_or_default())
@@ -110,11 +103,8 @@ mod tests {
     }
 
     #[test]
-    fn the_offsets_cover_every_case_and_no_sample_is_empty() {
-        let samples = |count| [0, 1, 2, 3].map(|offset| every_nth((0..count).collect(), 3, offset));
-        assert_eq!(samples(5), [vec![0, 3], vec![1, 4], vec![2], vec![0, 3]]);
-        assert_eq!(samples(2), [[0], [1], [0], [1]]);
-        assert!(samples(0).iter().all(Vec::is_empty));
+    fn a_sample_is_fixed_and_the_full_tier_takes_every_case() {
+        assert_eq!(sample(0..5, 3), by_tier(vec![0, 3], vec![0, 1, 2, 3, 4]));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The repository's checks.
 
-use std::env;
+use std::hash::{BuildHasher, RandomState};
 
 use xshell::Cmd;
 
@@ -12,6 +12,7 @@ use crate::prerequisites::{
 use crate::shell::{Failure, Repository};
 use crate::site::{self, DEVELOPMENT_PROFILE, Tools};
 use crate::steps::step;
+use crate::times;
 use Part::{Browser, Lint, Models, Native, Wasm};
 use Tier::{Ci, Full, Quick};
 
@@ -19,8 +20,6 @@ use Tier::{Ci, Full, Quick};
 const CI_PACKAGES: &str = "content-build page-builder quorate-bench quorate-search quorate-web \
                            site-builder translations yew-patch";
 const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"];
-/// With all the long browser tests, `.ci/run` would exceed its 90 minutes on two slow cores.
-const LONG_TEST_TURNS: usize = 4;
 
 /// Selects every package except [`CI_PACKAGES`] and xtask, whose tests are the conventions.
 fn product_packages() -> Vec<&'static str> {
@@ -36,22 +35,7 @@ pub(crate) fn ci_packages() -> Vec<&'static str> {
 
 /// The name filters of the tests that the quick tier leaves to the CI tier.
 fn slow_test_filters() -> impl Iterator<Item = &'static str> {
-    name_filters(include_str!("../../../../tests/slow.txt"))
-}
-
-/// The name filters of the browser tests that take turns in the CI tier.
-fn long_test_filters() -> impl Iterator<Item = &'static str> {
-    name_filters(include_str!("../../../../tests/e2e/long.txt"))
-}
-
-/// The filters of the long browser tests whose turn it is not.
-fn long_tests_to_skip(offset: usize) -> Vec<&'static str> {
-    let filters = long_test_filters().enumerate();
-    let skipped = filters.filter(|(index, _)| index % LONG_TEST_TURNS != offset % LONG_TEST_TURNS);
-    skipped.map(|(_, filter)| filter).collect()
-}
-
-fn name_filters(list: &str) -> impl Iterator<Item = &str> {
+    let list = include_str!("../../../../tests/slow.txt");
     list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
@@ -111,8 +95,8 @@ const fn check(
     Check { name, tier, part, needs, run }
 }
 
-/// Each stage runs two lists of checks concurrently. The lists build with different profiles, so
-/// they rarely wait for the same Cargo lock.
+/// Each stage runs two lists of checks concurrently, the first at a low priority. The lists build
+/// with different profiles, so they rarely wait for the same Cargo lock.
 #[rustfmt::skip]
 pub(crate) const STAGES: &[[&[Check]; 2]] = &[
     [
@@ -130,7 +114,7 @@ pub(crate) const STAGES: &[[&[Check]; 2]] = &[
             check("web and tool tests",   Ci,    Native,  &[GIT],               web_and_tool_tests),
             check("sweep recipe",         Ci,    Native,  &[PARALLEL],          sweep_recipe),
             check("differential tests",   Ci,    Native,  &[],                  differential_tests),
-            check("search",               Ci,    Native,  &[GIT],               search_from_tree),
+            check("search",               Full,  Native,  &[GIT],               short_search),
         ],
         &[
             check("development build",    Quick, Browser, WEB_BUILD,            development_build),
@@ -142,6 +126,7 @@ pub(crate) const STAGES: &[[&[Check]; 2]] = &[
     ],
     // Browser tests have timeouts, so nothing runs beside them.
     [
+        &[],
         &[
             check("browser smoke tests",  Quick, Browser, SMOKE_TESTS,          smoke_tests),
             check("browser tests",        Ci,    Browser, BROWSER_TESTS,        browser_tests),
@@ -149,7 +134,6 @@ pub(crate) const STAGES: &[[&[Check]; 2]] = &[
             check("WebKit smoke test",    Full,  Browser, WEBKIT_TEST,          webkit_test),
             check("large models",         Full,  Models,  &[WASM_TARGET, NODE], large_models),
         ],
-        &[],
     ],
 ];
 
@@ -183,11 +167,13 @@ fn cargo_test<'a>(repository: &'a Repository, targets: &[&str]) -> Cmd<'a> {
 }
 
 fn test_packages<'a>(repository: &'a Repository, packages: &[&str], targets: &[&str]) -> Cmd<'a> {
-    repository.cargo(["test", "--no-fail-fast"]).args(packages).args(targets).arg("--")
+    let test = repository.linting_cargo(["test", "--no-fail-fast"]).args(packages).args(targets);
+    test.args(times::runner_options(&repository.xtask_path, &[])).arg("--")
 }
 
 fn conventions(repository: &Repository, _: Tier) -> Result<(), Failure> {
     let test = repository.cargo(["test", "--quiet", "--package", "xtask"]);
+    let test = test.args(times::runner_options(&repository.xtask_path, &[]));
     Ok(test.args(["--", "--include-ignored"]).run()?)
 }
 
@@ -203,16 +189,11 @@ fn native_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
 }
 
 fn slow_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
-    run_beside_search(cargo_test(repository, &["--tests"]).args(slow_test_filters()), tier)
+    Ok(cargo_test(repository, &["--tests"]).args(slow_test_filters()).args(depth(tier)).run()?)
 }
 
 fn web_and_tool_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
-    run_beside_search(test_packages(repository, &ci_packages(), &[]), tier)
-}
-
-/// In the CI tier, skips the tests that the search runs with more seeds.
-fn run_beside_search(test: Cmd<'_>, tier: Tier) -> Result<(), Failure> {
-    Ok(test.args(if tier == Ci { &["--skip", "any_seed"] } else { depth(tier) }).run()?)
+    Ok(test_packages(repository, &ci_packages(), &[]).args(depth(tier)).run()?)
 }
 
 fn format(repository: &Repository, _: Tier) -> Result<(), Failure> {
@@ -221,7 +202,8 @@ fn format(repository: &Repository, _: Tier) -> Result<(), Failure> {
 }
 
 fn check_translations(repository: &Repository, _: Tier) -> Result<(), Failure> {
-    translations(repository, &["--check"])
+    let tool = site::build_tool(repository, Tools::WithTests, "translations")?;
+    Ok(tool.arg("--check").run()?)
 }
 
 pub(crate) fn translations(repository: &Repository, options: &[&str]) -> Result<(), Failure> {
@@ -242,7 +224,7 @@ fn lint_javascript(repository: &Repository, _: Tier) -> Result<(), Failure> {
         "web/static/storage.js",
         "web/static/translation.js",
     ];
-    let modules = install::javascript_linters(repository)?;
+    let modules = install::javascript_tools(repository)?;
     let node = |program| repository.program("node").arg(modules.join(program)).args(SCRIPTS);
     // TypeScript finds undefined names, and knows the globals of Node and of browsers.
     node("eslint/bin/eslint.js")
@@ -250,25 +232,26 @@ fn lint_javascript(repository: &Repository, _: Tier) -> Result<(), Failure> {
         .arg(modules.join("@eslint/js/src/configs/eslint-recommended.js"))
         .run()?;
     let tsc = node("typescript/bin/tsc").args(["--checkJs", "--noEmit", "--strict"]);
-    let tsc =
-        tsc.args(["--skipLibCheck", "--module", "node16", "--lib", "es2022,dom,dom.iterable"]);
+    let tsc = tsc.args(["--skipLibCheck", "--module", "nodenext", "--lib", "es2022,dom"]);
     Ok(tsc.args(["--types", "node", "--typeRoots"]).arg(modules.join("@types")).run()?)
 }
 
-/// The web app also compiles natively, so it needs no pass of its own.
+/// The tests are compiled with Clippy, so this builds only the remaining targets, and denies the
+/// warnings that Cargo has kept. The web app also compiles natively, and needs no pass of its own.
 fn clippy(repository: &Repository, _: Tier) -> Result<(), Failure> {
-    // Leave half of the cores to the production build, which is longer and mostly sequential.
-    let jobs = format!("--jobs={}", cores().div_ceil(2));
-    // `--tests` overrides `--test`, and omits the targets that do not run by default.
-    for targets in [&["--lib", "--bins", "--examples", "--tests"][..], &["--test", "*"]] {
-        let lint = repository.cargo(["clippy", &jobs]).args(targets).args(WORKSPACE_ARGS);
-        lint.args(["--", "-D", "warnings"]).run()?;
+    for packages in [product_packages(), ci_packages()] {
+        // `--tests` overrides `--test`, and omits the targets that do not run by default.
+        for targets in [&["--lib", "--bins", "--examples", "--tests"][..], &["--test", "*"]] {
+            let build = repository.linting_cargo(["build", "--keep-going"]).args(targets);
+            build.args(&packages).env("CARGO_BUILD_WARNINGS", "deny").run()?;
+        }
     }
-    Ok(())
+    // A build of xtask would replace the program that is running.
+    let lint = repository.cargo(["clippy", "--all-targets", "--package", "xtask"]);
+    Ok(lint.args(["--", "-D", "warnings"]).run()?)
 }
 
 fn documentation(repository: &Repository, _: Tier) -> Result<(), Failure> {
-    // With `--examples`, Cargo reuses the dependencies that Clippy built.
     repository
         .cargo(["doc", "--no-deps", "--document-private-items", "--lib", "--examples"])
         .args(["--bin", "quorate", "--bin", "web", "--bin", "xtask", "--bin", "site-builder"])
@@ -288,20 +271,21 @@ fn differential_tests(repository: &Repository, tier: Tier) -> Result<(), Failure
     Ok(test.args(depth(tier)).run()?)
 }
 
-/// Derives the seed from the committed tree, so each change tries new runs, and the same sources
-/// always give the same result.
-fn search_from_tree(repository: &Repository, _: Tier) -> Result<(), Failure> {
-    let hash = repository.program("git").args(["rev-parse", "HEAD^{tree}"]).read()?;
-    let seed = hash.get(..8).and_then(|digits| u32::from_str_radix(digits, 16).ok());
-    let seed = seed.ok_or_else(|| Failure::new(format!("`{hash}` is not a tree hash")))?;
-    // The search is short in every tier.
-    let repository = repository.clone();
+/// The other checks have run the full counts of the fixed seeds, so a few new ones suffice here.
+fn short_search(repository: &Repository, _: Tier) -> Result<(), Failure> {
     repository.set_variable("QUORATE_FULL", "0");
-    search(&repository, seed)
+    search(repository, fresh_seed())
+}
+
+/// Returns a different seed on each call.
+pub(crate) fn fresh_seed() -> u32 {
+    // The standard library takes this hasher's keys from the system's random source.
+    RandomState::new().hash_one(()) as u32
 }
 
 /// Runs the tests that must pass for any seed, starting from `seed`.
 pub(crate) fn search(repository: &Repository, seed: u32) -> Result<(), Failure> {
+    println!("To repeat this search: cargo xtask search {seed}");
     for packages in [product_packages(), ci_packages()] {
         test_packages(repository, &packages, &["--tests", "--quiet"])
             .arg("any_seed")
@@ -351,16 +335,7 @@ fn smoke_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
 }
 
 fn browser_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
-    let mut skipped = vec!["smoke::", "engines::"];
-    if tier == Ci {
-        let offset = env::var("QUORATE_OFFSET").map_or(Ok(0), |text| text.parse());
-        let offset = offset.map_err(|_| Failure::new("QUORATE_OFFSET must be a number"))?;
-        let long_tests = long_tests_to_skip(offset);
-        println!("Long tests that are not run with this offset:\n  {}", long_tests.join("\n  "));
-        skipped.extend(long_tests);
-    }
-    let filter = Vec::from_iter(skipped.into_iter().flat_map(|name| ["--skip", name]));
-    run_in_browser(repository, tier, &filter)
+    run_in_browser(repository, tier, &["--skip", "smoke::", "--skip", "engines::"])
 }
 
 fn firefox_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
@@ -370,17 +345,17 @@ fn firefox_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
 
 fn webkit_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
     // WebKitGTK has no headless mode.
-    let runner = "target.'cfg(unix)'.runner = 'xvfb-run --auto-servernum'";
-    let test = cargo_test(repository, &["--test", "e2e", "--config", runner]);
-    Ok(test.args(["--ignored", "engines::webkit"]).run()?)
+    let runner = times::runner_options(&repository.xtask_path, &["xvfb-run", "--auto-servernum"]);
+    let test = repository.linting_cargo(["test", "--test", "e2e"]).args(product_packages());
+    Ok(test.args(runner).args(["--", "--ignored", "engines::webkit"]).run()?)
 }
 
 fn run_in_browser(repository: &Repository, tier: Tier, filter: &[&str]) -> Result<(), Failure> {
     if tier != Quick {
-        install::axe(repository)?;
+        install::javascript_tools(repository)?;
     }
-    // Use an extra test thread, because tests spend much of their time waiting for the browser.
-    let threads = cores() + 1;
+    // Tests spend much of their time waiting for the browser and its timers.
+    let threads = 2 * cores();
     let test = browser_test_command(repository).arg(format!("--test-threads={threads}"));
     Ok(test.args(filter).args(depth(tier)).run()?)
 }
@@ -415,30 +390,4 @@ pub(crate) fn platform(repository: &Repository) -> Result<(), Failure> {
     };
     step("CLI tests", || test("cli").run())?;
     step("released links", || test("workspace").arg("released").run())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_long_browser_test_runs_with_one_offset_in_four() {
-        for filter in long_test_filters() {
-            let is_run = |offset: &usize| {
-                long_tests_to_skip(*offset).iter().all(|skipped| !filter.contains(skipped))
-            };
-            assert_eq!((10..10 + LONG_TEST_TURNS).filter(is_run).count(), 1, "{filter}");
-        }
-    }
-
-    #[test]
-    fn each_long_browser_test_exists() -> Result<(), Failure> {
-        let repository = Repository::find()?;
-        for filter in long_test_filters() {
-            let (module, name) = filter.split_once("::").expect("a filter starts with its module");
-            let source = std::fs::read_to_string(repository.path(format!("tests/e2e/{module}.rs")));
-            assert!(source.is_ok_and(|text| text.contains(&format!("fn {name}("))), "{filter}");
-        }
-        Ok(())
-    }
 }

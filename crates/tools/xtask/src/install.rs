@@ -4,10 +4,8 @@
 //! The installation methods are tried in this order: conda-forge (if `micromamba` is installed),
 //! the upstream release, and a build from source.
 
-use std::env;
-use std::fs;
 use std::path::PathBuf;
-use std::sync::Mutex;
+use std::{env, fs, io};
 
 use crate::download::{self, Release};
 use crate::shell::{Failure, Repository};
@@ -15,9 +13,6 @@ use crate::steps::step;
 
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 const ACTIONLINT_VERSION: &str = "1.7.12";
-const AXE_VERSION: &str = "4.14.1";
-const JAVASCRIPT_LINTERS: [&str; 4] =
-    ["eslint@9.9.1", "@eslint/js@9.9.1", "typescript@5.9.3", "@types/node@20.19.0"];
 const GECKODRIVER_VERSION: &str = "0.37.1";
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 const BINDGEN: &str = "wasm-bindgen";
@@ -184,9 +179,8 @@ fn install_from_release(
 fn install_from_conda_forge(repository: &Repository, program: &str, version: &str) -> bool {
     let micromamba = || repository.program("micromamba");
     let prefix = repository.target("tools/conda");
-    // Concurrent steps install into the same environment.
-    static ENVIRONMENT: Mutex<()> = Mutex::new(());
-    let _guard = ENVIRONMENT.lock();
+    // Concurrent checks install into the same environment.
+    let Ok(_lock) = lock(repository, "conda") else { return false };
     let command = if prefix.join("conda-meta").exists() { "install" } else { "create" };
     micromamba().arg("--version").output().is_ok()
         && step(&format!("install {program} with micromamba"), || {
@@ -200,36 +194,29 @@ fn install_from_conda_forge(repository: &Repository, program: &str, version: &st
         && has_version(repository, program, version)
 }
 
-/// Installs axe-core for accessibility tests.
-pub(crate) fn axe(repository: &Repository) -> Result<(), Failure> {
-    let folder = repository.target(format!("tools/axe-core-{AXE_VERSION}"));
-    let script = repository.target("tools/axe.min.js");
-    if folder.join("package").exists() && script.exists() {
-        return Ok(());
+/// Installs ESLint, TypeScript and axe-core in the versions of their lock file, and returns their
+/// `node_modules` folder.
+pub(crate) fn javascript_tools(repository: &Repository) -> Result<PathBuf, Failure> {
+    let sources = repository.path("crates/tools/xtask/javascript");
+    let folder = repository.target("tools/javascript");
+    let io_error = |error| Failure::io(&folder, &error);
+
+    // npm installs beside the manifest, and the packages belong in the target directory.
+    fs::create_dir_all(&folder).map_err(io_error)?;
+    for name in ["package.json", "package-lock.json"] {
+        fs::copy(sources.join(name), folder.join(name)).map_err(io_error)?;
     }
-    step("install axe-core", || {
-        // `target/tools` may not exist yet if all other tools were on the `PATH`.
-        let io_error = |error| Failure::io(&folder, &error);
-        fs::create_dir_all(&folder).map_err(io_error)?;
-        let archive = repository.target(format!("tools/axe-core-{AXE_VERSION}.tgz"));
-        repository
-            .program(NPM)
-            .args(["pack", "--silent", "--pack-destination"])
-            .arg(repository.target("tools"))
-            .arg(format!("axe-core@{AXE_VERSION}"))
-            .run()?;
-        download::tar(repository).arg("-xzf").arg(&archive).arg("-C").arg(&folder).run()?;
-        fs::copy(folder.join("package/axe.min.js"), &script).map_err(io_error)?;
-        fs::remove_file(&archive).map_err(io_error)
-    })
+    let npm = repository.program(NPM).args(["ci", "--loglevel=error", "--ignore-scripts"]);
+    npm.args(["--no-audit", "--no-fund", "--prefer-offline", "--prefix"]).arg(&folder).run()?;
+    Ok(folder.join("node_modules"))
 }
 
-/// Installs ESLint and TypeScript, and returns their `node_modules` folder.
-pub(crate) fn javascript_linters(repository: &Repository) -> Result<PathBuf, Failure> {
-    let folder = repository.target("tools/javascript");
-    let npm = repository.program(NPM).args(["install", "--silent", "--ignore-scripts", "--prefix"]);
-    npm.arg(&folder).args(["--no-audit", "--prefer-offline"]).args(JAVASCRIPT_LINTERS).run()?;
-    Ok(folder.join("node_modules"))
+/// Waits for a lock that all processes of xtask share. Closing the file releases it.
+fn lock(repository: &Repository, name: &str) -> io::Result<fs::File> {
+    fs::create_dir_all(repository.target("tools"))?;
+    let file = fs::File::create(repository.target(format!("tools/{name}.lock")))?;
+    file.lock()?;
+    Ok(file)
 }
 
 #[cfg(test)]

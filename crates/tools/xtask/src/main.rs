@@ -2,6 +2,7 @@
 
 mod ace;
 mod checks;
+mod compiler;
 mod download;
 mod fuzz;
 mod install;
@@ -12,9 +13,11 @@ mod prerequisites;
 mod shell;
 mod site;
 mod steps;
+mod summary;
 #[cfg(test)]
 mod tidy;
 mod tiers;
+mod times;
 mod version;
 
 use std::process::ExitCode;
@@ -27,15 +30,17 @@ const USAGE: &str = "\
 cargo xtask serve [--release] [--port N]
                                serve the web app on port 8080 and rebuild it when a file changes;
                                --release serves the production build instead
-cargo xtask test [PART]        run the native, WebAssembly and browser smoke tests, with few seeds
-cargo xtask test --ci [PART]   run the checks that .ci/run adds: the lints, the slow tests, the
-                               web app's and the tools' unit tests, the production build, the other
-                               browser tests and a short search
-cargo xtask test --full [PART] run both, with all seeds, matrices and ignored tests, and test
-                               Firefox and WebKit if they are installed;
+cargo xtask test [PART]...     run the native, WebAssembly and browser smoke tests, with few seeds
+cargo xtask test --ci [PART]...
+                               run the checks that .ci/run adds: the lints, the slow tests, the
+                               web app's and the tools' unit tests, the production build and the
+                               other browser tests
+cargo xtask test --full [PART]...
+                               run both, with all seeds, matrices and ignored tests, and a search;
+                               test Firefox and WebKit if they are installed;
                                PART is lint, native, wasm, browser or models
 cargo xtask test --platform    run only the CLI's tests, and replay the released links
-cargo xtask search SEED        run the randomized tests with seeds that start at SEED
+cargo xtask search [SEED]      run the randomized tests with new seeds, or those that start at SEED
 cargo xtask translations [--check]
                                update the PO files from the source, or only check them
 cargo xtask build              write the production site to dist/; set SITE_URL to its public URL
@@ -63,6 +68,9 @@ const DEFAULT_SOAK_SECONDS: u32 = 3_600;
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    if compiler::is_wrapper_call(&arguments) {
+        return compiler::compile(&arguments);
+    }
     match run(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
@@ -73,6 +81,11 @@ fn main() -> ExitCode {
 }
 
 fn run(arguments: &[&str]) -> Result<(), Failure> {
+    // Cargo calls this in the directory of the package under test, and it needs no repository.
+    if let [times::TEST_RUNNER, program, options @ ..] = arguments {
+        return times::run_test_binary(program, options);
+    }
+
     let repository = &Repository::find()?;
     let port = |text| parse(text, "a port from 0 to 65535");
     let seconds = |text| parse(text, "a number of seconds");
@@ -84,7 +97,11 @@ fn run(arguments: &[&str]) -> Result<(), Failure> {
             site::serve_release(repository, port(number)?)
         }
         ["test", "--platform"] => checks::platform(repository),
-        ["test", ref options @ ..] => tiers::run(repository, Selection::parse(options)?),
+        ["test", ref options @ ..] => tiers::run(repository, &Selection::parse(options)?),
+        [tiers::CHECK_RUNNER, name, ref options @ ..] => {
+            tiers::run_check(repository, name, Selection::parse(options)?.tier)
+        }
+        ["search"] => checks::search(repository, checks::fresh_seed()),
         ["search", seed] => checks::search(repository, parse(seed, "a seed below 2^32")?),
         ["package", target] => package::package(repository, target),
         ["check-version", tag] => version::check(repository, tag),

@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 
 use xshell::{Cmd, Shell};
 
+use crate::compiler::WRAPPER_VARIABLE;
+
 /// A human-readable error from an xtask command.
 #[derive(Debug)]
 pub(crate) struct Failure(String);
@@ -34,12 +36,21 @@ impl fmt::Display for Failure {
     }
 }
 
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Priority {
+    Normal,
+    /// Yields the CPU to other processes, if `nice` is available.
+    Low,
+}
+
 /// The checkout that this program was built from.
 #[derive(Clone, Debug)]
 pub(crate) struct Repository {
     shell: Shell,
     /// Cargo's target directory, which `CARGO_TARGET_DIR` or `build.target-dir` can override.
     target: PathBuf,
+    /// The path of this program. It is read at the start, because a build may replace the file.
+    pub(crate) xtask_path: PathBuf,
 }
 
 impl Repository {
@@ -57,7 +68,8 @@ impl Repository {
         let target = metadata["target_directory"].as_str();
         let target = target.ok_or_else(|| Failure::new("`cargo metadata` failed"))?;
         shell.change_dir(root);
-        Ok(Repository { shell, target: target.into() })
+        let xtask_path = env::current_exe().map_err(|error| Failure::io(root, &error))?;
+        Ok(Repository { shell, target: target.into(), xtask_path })
     }
 
     /// Resolves a path relative to the target directory.
@@ -92,21 +104,40 @@ impl Repository {
             .env_remove("NO_COLOR")
     }
 
+    /// Creates a command that runs this program again.
+    pub(crate) fn xtask(&self, priority: Priority) -> Cmd<'_> {
+        self.program_with_priority(self.xtask_path.as_os_str(), priority)
+    }
+
     /// Creates a Cargo command with `--locked`.
     pub(crate) fn cargo<'a>(&self, arguments: impl IntoIterator<Item = &'a str>) -> Cmd<'_> {
         self.program(cargo()).args(arguments).arg("--locked")
     }
 
-    /// Like [`Repository::cargo`], but yields the CPU to other processes if `nice` is available.
+    /// Like [`Repository::cargo`], but compiles the workspace's crates with [`crate::compiler`].
+    /// Cargo keeps these builds apart from the usual ones.
+    pub(crate) fn linting_cargo<'a>(
+        &self,
+        arguments: impl IntoIterator<Item = &'a str>,
+    ) -> Cmd<'_> {
+        self.cargo(arguments).env(WRAPPER_VARIABLE, &self.xtask_path)
+    }
+
+    /// Like [`Repository::cargo`], but with [`Priority::Low`].
     pub(crate) fn low_priority_cargo<'a>(
         &self,
         arguments: impl IntoIterator<Item = &'a str>,
     ) -> Cmd<'_> {
-        let nice = || self.program("nice").args(["-n", "19"]).arg(cargo());
-        if nice().arg("--version").output().is_err() {
-            return self.cargo(arguments);
+        self.program_with_priority(&cargo(), Priority::Low).args(arguments).arg("--locked")
+    }
+
+    fn program_with_priority(&self, name: &OsStr, priority: Priority) -> Cmd<'_> {
+        let nice = || self.program("nice").args(["-n", "19"]);
+        if priority == Priority::Low && nice().arg("true").output().is_ok() {
+            nice().arg(name)
+        } else {
+            self.program(name)
         }
-        nice().args(arguments).arg("--locked")
     }
 }
 

@@ -126,24 +126,27 @@ pub(crate) enum Tools {
     WithTests,
 }
 
-fn build_tool<'a>(
+/// Builds a program of `crates/tools`, and returns the command that runs it.
+pub(crate) fn build_tool<'a>(
     repository: &'a Repository,
     tools: Tools,
     name: &str,
 ) -> Result<Cmd<'a>, Failure> {
-    let build = repository.cargo(["build", "--bin", name]);
-    let (build, directory) =
-        match tools {
+    let directory = match tools {
+        Tools::Alone => {
+            let build =
+                repository.cargo(["build", "--bin", name, "--profile", DEVELOPMENT_PROFILE]);
             // Selecting both packages gives their dependencies the same features.
-            Tools::Alone => (
-                build
-                    .args(["--profile", DEVELOPMENT_PROFILE, "--config", FAST_COMPRESSION])
-                    .args(["-p", "site-builder", "-p", "page-builder", "-p", name]),
-                DEVELOPMENT_PROFILE,
-            ),
+            let packages = ["-p", "site-builder", "-p", "page-builder", "-p", name];
+            build.args(["--config", FAST_COMPRESSION]).args(packages).run()?;
+            DEVELOPMENT_PROFILE
+        }
+        Tools::WithTests => {
             // With `--examples`, Cargo resolves features as `cargo test` does.
-            Tools::WithTests => (build.arg("--examples").args(ci_packages()), "debug"),
-        };
-    build.run()?;
+            let build = repository.linting_cargo(["build", "--bin", name, "--examples"]);
+            build.args(ci_packages()).run()?;
+            "debug"
+        }
+    };
     Ok(repository.program(repository.target(format!("{directory}/{name}{EXE_SUFFIX}"))))
 }

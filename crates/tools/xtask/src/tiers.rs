@@ -1,90 +1,101 @@
-//! The test tiers: which checks each one runs, in what order, and the closing table.
+//! The test tiers: which checks each one runs, and in what order.
 
 use std::env;
-use std::time::Duration;
 
 use crate::checks::{Check, Part, STAGES, Tier};
 use crate::install::{self, WASM};
 use crate::prerequisites::{self, Prerequisite, WASM_TARGET, instructions};
-use crate::shell::{Failure, Repository};
+use crate::shell::{Failure, Priority, Repository};
 use crate::steps::{run_concurrently, step, timed};
+use crate::summary::{summary, verdict};
+use crate::times::{self, Measurement};
+
+/// The command of xtask that runs one check. `cargo xtask test` calls it, to measure the check.
+pub(crate) const CHECK_RUNNER: &str = "run-check";
 
 /// The checks that a `cargo xtask test` command line asks for.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Selection {
-    tier: Tier,
-    part: Option<Part>,
+    pub(crate) tier: Tier,
+    /// An empty list selects every part.
+    pub(crate) parts: Vec<Part>,
 }
 
 impl Selection {
     pub(crate) fn parse(arguments: &[&str]) -> Result<Selection, Failure> {
-        let (tier, rest) = match arguments {
+        let (tier, names) = match arguments {
             ["--ci", rest @ ..] => (Tier::Ci, rest),
             ["--full", rest @ ..] => (Tier::Full, rest),
             rest => (Tier::Quick, rest),
         };
-        let part = Part::ALL.into_iter().find(|part| rest == [part.name()]);
-        if part.is_none() && !rest.is_empty() {
-            let parts = Part::ALL.map(Part::name).join("|");
-            return Err(Failure::new(format!("usage: cargo xtask test [--ci|--full] [{parts}]")));
+
+        let mut parts = Vec::new();
+        for name in names {
+            let Some(part) = Part::ALL.into_iter().find(|part| part.name() == *name) else {
+                let parts = Part::ALL.map(Part::name).join("|");
+                let usage = format!("usage: cargo xtask test [--ci|--full] [{parts}]...");
+                return Err(Failure::new(usage));
+            };
+            // A part without checks would pass, although nothing has run.
+            if (Selection { tier, parts: vec![part] }).checks().next().is_none() {
+                let full = Selection { tier: Tier::Full, parts: vec![part] }.command();
+                return Err(Failure::new(format!("this tier has no such checks; try `{full}`")));
+            }
+            parts.push(part);
         }
-        let selection = Selection { tier, part };
-        if selection.checks().next().is_none() {
-            let full = Selection { tier: Tier::Full, part }.command();
-            return Err(Failure::new(format!("this tier has no such checks; try `{full}`")));
-        }
-        Ok(selection)
+        Ok(Selection { tier, parts })
     }
 
-    fn includes(self, check: &Check) -> bool {
+    pub(crate) fn includes(&self, check: &Check) -> bool {
         (self.tier == check.tier || self.tier == Tier::Full)
-            && self.part.is_none_or(|part| part == check.part)
+            && (self.parts.is_empty() || self.parts.contains(&check.part))
     }
 
-    fn checks(self) -> impl Iterator<Item = &'static Check> {
-        all_checks().filter(move |check| self.includes(check))
+    pub(crate) fn checks(&self) -> impl Iterator<Item = &'static Check> {
+        all_checks().filter(|check| self.includes(check))
     }
 
-    fn command(self) -> String {
-        let option = match self.tier {
-            Tier::Quick => "",
-            Tier::Ci => " --ci",
-            Tier::Full => " --full",
+    /// The arguments of `cargo xtask test` that [`Selection::parse`] turns into this selection.
+    fn arguments(&self) -> Vec<&'static str> {
+        let mut arguments = match self.tier {
+            Tier::Quick => Vec::new(),
+            Tier::Ci => vec!["--ci"],
+            Tier::Full => vec!["--full"],
         };
-        let part = self.part.map_or_default(|part| format!(" {}", part.name()));
-        format!("cargo xtask test{option}{part}")
+        arguments.extend(self.parts.iter().map(|part| part.name()));
+        arguments
+    }
+
+    pub(crate) fn command(&self) -> String {
+        [vec!["cargo xtask test"], self.arguments()].concat().join(" ")
     }
 }
 
-fn all_checks() -> impl Iterator<Item = &'static Check> {
+pub(crate) fn all_checks() -> impl Iterator<Item = &'static Check> {
     STAGES.iter().flatten().copied().flatten()
 }
 
-struct Outcome {
-    check: &'static Check,
-    status: Status,
-    duration: Duration,
-}
-
-enum Status {
-    Passed,
-    Failed(Failure),
-    Skipped,
+pub(crate) struct Outcome {
+    pub(crate) check: &'static Check,
+    /// `None` if the check was skipped, because a prerequisite is missing.
+    pub(crate) measurement: Option<Measurement>,
 }
 
 impl Outcome {
-    fn failure(&self) -> Option<&Failure> {
-        if let Status::Failed(failure) = &self.status { Some(failure) } else { None }
+    pub(crate) fn has_failed(&self) -> bool {
+        self.measurement.as_ref().is_some_and(|measurement| !measurement.has_passed)
     }
 }
 
-/// Runs the selected checks, and prints their durations and the checks that did not run.
-pub(crate) fn run(repository: &Repository, selection: Selection) -> Result<(), Failure> {
+/// Runs the selected checks, and prints their times and the checks that did not run.
+pub(crate) fn run(repository: &Repository, selection: &Selection) -> Result<(), Failure> {
     // Override the caller's value, so that the table is true.
     repository.set_variable("QUORATE_FULL", if selection.tier == Tier::Full { "1" } else { "0" });
+
     let (missing, set_up_time) = timed(|| set_up(repository, selection));
     let missing = missing?;
     let (outcomes, time) = timed(|| run_stages(repository, selection, &missing));
+
     print!("{}", summary(selection, &outcomes, set_up_time + time));
     if !missing.is_empty() {
         println!("\nSome checks were SKIPPED; {}", instructions(repository, &missing));
@@ -92,8 +103,16 @@ pub(crate) fn run(repository: &Repository, selection: Selection) -> Result<(), F
     verdict(selection, &outcomes)
 }
 
+/// Runs the check with this name in the current process.
+pub(crate) fn run_check(repository: &Repository, name: &str, tier: Tier) -> Result<(), Failure> {
+    let Some(check) = all_checks().find(|check| check.name == name) else {
+        return Err(Failure::new(format!("no check is named `{name}`")));
+    };
+    step(check.name, || (check.run)(repository, tier))
+}
+
 /// Installs what the checks need where possible, and returns the prerequisites that are missing.
-fn set_up(repository: &Repository, selection: Selection) -> Result<Vec<Prerequisite>, Failure> {
+fn set_up(repository: &Repository, selection: &Selection) -> Result<Vec<Prerequisite>, Failure> {
     let needs: Vec<_> = selection.checks().flat_map(|check| check.needs).copied().collect();
     let missing = prerequisites::install_missing(repository, &needs);
     // A skipped check must not let a change through. `.ci/run` sets the second variable.
@@ -109,15 +128,21 @@ fn set_up(repository: &Repository, selection: Selection) -> Result<Vec<Prerequis
 
 fn run_stages(
     repository: &Repository,
-    selection: Selection,
+    selection: &Selection,
     missing: &[Prerequisite],
 ) -> Vec<Outcome> {
     let mut outcomes = Vec::new();
     for [first, second] in STAGES {
+        let run_list = |repository: &Repository, checks: &'static [Check], priority| {
+            let measure = |check: &Check| measure_check(repository, selection, check, priority);
+            run_in_order(selection, checks, &outcomes, missing, measure)
+        };
+        // A build of the web app ends with minutes on one core. The native checks can use every
+        // core, so they go last, and no core is idle at the end.
         let results = run_concurrently(
             repository,
-            |repository| run_in_order(repository, selection, first, &outcomes, missing),
-            |repository| run_in_order(repository, selection, second, &outcomes, missing),
+            |repository| run_list(repository, first, Priority::Low),
+            |repository| run_list(repository, second, Priority::Normal),
         );
         outcomes.extend(results.into_iter().flatten());
     }
@@ -126,80 +151,58 @@ fn run_stages(
 
 /// A failure skips the rest of its part, which may need the failed step's output.
 fn run_in_order(
-    repository: &Repository,
-    selection: Selection,
-    checks: &'static [Check],
+    selection: &Selection,
+    checks: impl IntoIterator<Item = &'static Check>,
     earlier: &[Outcome],
     missing: &[Prerequisite],
+    measure: impl Fn(&Check) -> Measurement,
 ) -> Vec<Outcome> {
     let mut outcomes: Vec<Outcome> = Vec::new();
-    for check in checks.iter().filter(|check| selection.includes(check)) {
-        let blocks = |other: &Outcome| other.check.part == check.part && other.failure().is_some();
+    for check in checks.into_iter().filter(|check| selection.includes(check)) {
+        let blocks = |other: &Outcome| other.check.part == check.part && other.has_failed();
         if earlier.iter().chain(&outcomes).any(blocks) {
             continue;
         }
-        let (status, duration) = timed(|| {
-            if check.needs.iter().any(|prerequisite| missing.contains(prerequisite)) {
-                return Status::Skipped;
-            }
-            match step(check.name, || (check.run)(repository, selection.tier)) {
-                Ok(()) => Status::Passed,
-                Err(failure) => Status::Failed(failure),
-            }
-        });
-        outcomes.push(Outcome { check, status, duration });
+        let is_skipped = check.needs.iter().any(|prerequisite| missing.contains(prerequisite));
+        let measurement = if is_skipped { None } else { Some(measure(check)) };
+        outcomes.push(Outcome { check, measurement });
     }
     outcomes
 }
 
-fn summary(selection: Selection, outcomes: &[Outcome], total: Duration) -> String {
-    let row = |name, time: Duration, note| format!("{name:<28}{:>5} s  {note}\n", time.as_secs());
-    let mut text = format!("── {}\n", selection.command());
-    for check in selection.checks() {
-        text += &match outcomes.iter().find(|outcome| outcome.check.name == check.name) {
-            Some(Outcome { status, duration, .. }) => match status {
-                Status::Passed => row(check.name, *duration, "ok"),
-                Status::Failed(_) => row(check.name, *duration, "FAILED"),
-                Status::Skipped => format!("{:<37}skipped; see below\n", check.name),
-            },
-            None => format!("{:<37}not run, because an earlier step failed\n", check.name),
-        };
-    }
-    text += &row("total", total, "with set-up; two steps can run at once");
-    text += "\nNot run by this command:\n";
-    for tier in [Tier::Quick, Tier::Ci, Tier::Full] {
-        let omitted = all_checks().filter(|check| check.tier == tier && !selection.includes(check));
-        let mut names: Vec<&str> = omitted.map(|check| check.name).collect();
-        if tier == Tier::Full && selection.tier != Tier::Full {
-            names.push("full seed counts and matrices, most long browser tests, ignored tests");
-        }
-        if !names.is_empty() {
-            let command = Selection { tier, part: None }.command();
-            text += &format!("  {command}: {}\n", names.join(", "));
-        }
-    }
-    text + "  cargo xtask bench, soak and fuzz: benchmarks, soak test, coverage-guided fuzzing\n"
-}
-
-fn verdict(selection: Selection, outcomes: &[Outcome]) -> Result<(), Failure> {
-    let describe = |outcome: &Outcome| {
-        let check = outcome.check;
-        let command = Selection { part: Some(check.part), ..selection }.command();
-        Some(format!("{}: {}\nTo repeat it: {command}", check.name, outcome.failure()?))
-    };
-    let failures: Vec<String> = outcomes.iter().filter_map(describe).collect();
-    if failures.is_empty() { Ok(()) } else { Err(Failure::new(failures.join("\n\n"))) }
+/// Runs a check in a process of its own. A check that cannot start counts as failed.
+fn measure_check(
+    repository: &Repository,
+    selection: &Selection,
+    check: &Check,
+    priority: Priority,
+) -> Measurement {
+    let command =
+        repository.xtask(priority).args([CHECK_RUNNER, check.name]).args(selection.arguments());
+    let log = repository.target(format!("test-times/{}.tsv", check.name));
+    times::measure(command.into(), &log).unwrap_or_else(|failure| {
+        eprintln!("xtask: {}: {failure}", check.name);
+        Measurement { has_passed: false, ..Measurement::default() }
+    })
 }
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use super::*;
+
+    fn outcome(has_passed: bool) -> Measurement {
+        Measurement { has_passed, ..Measurement::default() }
+    }
 
     #[test]
     fn a_command_line_selects_some_checks_or_is_rejected() -> Result<(), Failure> {
         assert_eq!(Selection::parse(&["--full"])?.checks().count(), all_checks().count());
-        assert_eq!(Selection::parse(&["--ci", "lint"])?.command(), "cargo xtask test --ci lint");
-        for arguments in [&["models"][..], &["--fast"], &["native", "wasm"]] {
+        let two_parts = Selection::parse(&["--ci", "lint", "wasm"])?;
+        assert_eq!(two_parts.command(), "cargo xtask test --ci lint wasm");
+        assert!(two_parts.checks().all(|check| [Part::Lint, Part::Wasm].contains(&check.part)));
+        for arguments in [&["models"][..], &["--fast"], &["native", "models"]] {
             assert!(Selection::parse(arguments).is_err(), "{arguments:?}");
         }
         Ok(())
@@ -208,21 +211,20 @@ mod tests {
     #[test]
     fn a_missing_prerequisite_skips_only_the_checks_that_need_it() -> Result<(), Failure> {
         let selection = Selection::parse(&[])?;
-        let checks = all_checks().map(|check| Check { run: |_, _| Ok(()), ..*check });
-        let checks = checks.collect::<Vec<_>>().leak();
         for (missing, skipped) in [
             (prerequisites::BROWSER, &["browser smoke tests"][..]),
             (prerequisites::NODE, &["wasm tests"]),
             (WASM_TARGET, &["development build", "wasm tests", "browser smoke tests"]),
         ] {
-            let outcomes = run_in_order(&Repository::find()?, selection, checks, &[], &[missing]);
-            let text = summary(selection, &outcomes, Duration::ZERO);
+            let outcomes =
+                run_in_order(&selection, all_checks(), &[], &[missing], |_| outcome(true));
+            let text = summary(&selection, &outcomes, Duration::ZERO);
             for Check { name, .. } in selection.checks() {
                 let status = if skipped.contains(name) { "skipped; see below" } else { " ok" };
                 let row = text.lines().find(|line| line.starts_with(name));
                 assert!(row.is_some_and(|row| row.ends_with(status)), "{name}:\n{text}");
             }
-            verdict(selection, &outcomes)?;
+            verdict(&selection, &outcomes)?;
         }
         Ok(())
     }
@@ -230,13 +232,10 @@ mod tests {
     #[test]
     fn a_failure_skips_the_rest_of_its_part_and_is_reported() -> Result<(), Failure> {
         let selection = Selection::parse(&[])?;
-        let mut checks: Vec<_> =
-            all_checks().map(|check| Check { run: |_, _| Ok(()), ..*check }).collect();
-        let build = checks.iter_mut().find(|check| check.name == "development build");
-        build.expect("the check exists").run = |_, _| Err(Failure::new("no space"));
-        let outcomes = run_in_order(&Repository::find()?, selection, checks.leak(), &[], &[]);
+        let fail_the_build = |check: &Check| outcome(check.name != "development build");
+        let outcomes = run_in_order(&selection, all_checks(), &[], &[], fail_the_build);
 
-        let text = summary(selection, &outcomes, Duration::ZERO);
+        let text = summary(&selection, &outcomes, Duration::ZERO);
         for (start, expected) in [
             ("development build", "FAILED"),
             ("wasm tests", "ok"),
@@ -247,8 +246,8 @@ mod tests {
             assert!(line.is_some_and(|line| line.contains(expected)), "{start}:\n{text}");
         }
         assert_eq!(
-            verdict(selection, &outcomes).expect_err("a step failed").to_string(),
-            "development build: no space\nTo repeat it: cargo xtask test browser"
+            verdict(&selection, &outcomes).expect_err("a step failed").to_string(),
+            "development build failed; see its output above\nTo repeat it: cargo xtask test browser"
         );
         Ok(())
     }
