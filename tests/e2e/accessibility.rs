@@ -5,6 +5,7 @@ use std::fs;
 use quorate_tests::repository;
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::SharedPage;
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, PANELS, run_fragment};
 use crate::tiers::sample;
 
@@ -27,6 +28,7 @@ fn home_page_is_accessible() {
 
 #[test]
 fn overview_pages_are_accessible() {
+    let mut shared = SharedPage::default();
     for (fragment, css) in [
         ("#/gallery", ".path"),
         ("#/learn", ".course-page"),
@@ -37,7 +39,8 @@ fn overview_pages_are_accessible() {
     ] {
         let builder = PageBuilder::new(fragment);
         for builder in sample(1, [builder.clone(), builder.dark().chinese()]) {
-            let page = open_and_wait(builder);
+            let page = shared.open(builder);
+            page.select("main:not([aria-busy=true])");
             page.select(css);
             page.assert_accessible();
         }

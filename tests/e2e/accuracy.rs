@@ -1,16 +1,25 @@
 //! Tests that the UI describes protocols and runs accurately.
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{IDLE_CLUSTER, open};
 use crate::verification::select_target;
+
+tests_in_one_page! {
+    a_queued_message_shows_its_place_and_not_an_arrival,
+    anomaly_turns_the_check_tab_amber,
+    anomaly_is_not_counted_among_properties_that_hold,
+    latency_task_is_completed_from_node_menu,
+}
 
 const BUG: &str = "Injected bug r1: The leader commits an entry from an older term";
 const RULE: &str =
     "Correct rule: Only entries from the leader's current term are committed by counting replicas.";
 
 fn assert_bug_and_rule(page: &Page, css: &str) {
-    let text = page.select(css).text();
-    assert!(text.contains(BUG) && text.contains(RULE), "{css}: {text}");
+    let text = || page.select(css).text();
+    let shown = page.wait(|| Some(text()).filter(|it| it.contains(BUG) && it.contains(RULE)));
+    assert!(shown.is_some(), "{css}: {}", text());
 }
 
 #[test]
@@ -31,28 +40,25 @@ fn an_injected_bug_is_labeled_and_followed_by_the_correct_rule() {
     assert_bug_and_rule(&page, ".protocol-page");
 }
 
-#[test]
-fn a_queued_message_shows_its_place_and_not_an_arrival() {
+fn a_queued_message_shows_its_place_and_not_an_arrival(shared: &mut SharedPage) {
     let link = "1.raft.n3.c3.w0~0.cost.message.5000u~1000.probe.rate.200.reads.0~1200.end";
-    let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
+    let page = shared.open(PageBuilder::new(&format!("#/lab?s={link}")));
     page.tab("Messages");
     page.wait_for_panel_text("waits in A's inbox, in place 2");
 }
 
-#[test]
-fn anomaly_turns_the_check_tab_amber() {
+fn anomaly_turns_the_check_tab_amber(shared: &mut SharedPage) {
     // The lesson about this inversion ends before its client has the second response.
     let link = "1.nwr.n5.d10.k0.w0.Prepair-none.Ptimeout-400.Pantientropy-0~0.X.E.S1\
                 ~45.delay.E-BC.200~45.delay.C-AD.40~50.X.E.S2~75.Y.D.G~140.Y.C.G~220.end";
-    let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
+    let page = shared.open(PageBuilder::new(&format!("#/lab?s={link}")));
     page.tab("Properties");
     page.wait_for_panel_text("These operations conflict");
     assert_eq!(page.select("#tab-check .is-unsafe").text(), "1 anomaly");
 }
 
-#[test]
-fn anomaly_is_not_counted_among_properties_that_hold() {
-    let page = PageBuilder::new("#/lab?preset=nwr/inversion&stop=99").open();
+fn anomaly_is_not_counted_among_properties_that_hold(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=nwr/inversion&stop=99"));
     page.find("button", "Explore freely").click();
     page.tab("Properties");
     page.wait_for_panel_text("Occurred in this run: ReadInversion");
@@ -72,9 +78,8 @@ fn anomaly_is_not_counted_among_properties_that_hold() {
     assert_eq!(page.select("#tab-check .is-safe").text(), format!("{holding_count} hold"));
 }
 
-#[test]
-fn latency_task_is_completed_from_node_menu() {
-    let page = PageBuilder::new("#/lab?preset=bully/slow&stop=1").open();
+fn latency_task_is_completed_from_node_menu(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=bully/slow&stop=1"));
     page.find("button", "Continue").click();
     page.wait_for_prompt("bully/slow", 2);
     page.wait_until_settled();

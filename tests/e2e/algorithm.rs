@@ -3,7 +3,16 @@
 use fantoccini::key::Key;
 
 use crate::page::{Page, PageBuilder};
-use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+use crate::shared_page::{SharedPage, tests_in_one_page};
+use crate::simulator::{IDLE_CLUSTER, open};
+
+tests_in_one_page! {
+    breakpoint_shows_its_node_while_another_is_followed,
+    bug_switch_injects_the_bug_and_finds_a_failing_run,
+    lesson_step_links_to_its_line_on_a_phone,
+    listing_follows_the_settings,
+    extension_appears_when_the_run_uses_it,
+}
 
 /// A scenario in which node B has just started an election. Its RequestVote messages are in flight.
 const ELECTION: &str = "raft n5 c0 x1 d10-20\n100 fire B election\n105 end";
@@ -41,33 +50,30 @@ fn breakpoint_pauses_at_its_line_in_both_notations() {
     wait_for_text(&page, ".is-current", "cx.rule(&rules::STARTS,");
 }
 
-#[test]
-fn breakpoint_shows_its_node_while_another_is_followed() {
-    let page = open(ELECTION);
-    show_tab(&page);
+fn breakpoint_shows_its_node_while_another_is_followed(shared: &mut SharedPage) {
+    let page = shared.open_run(ELECTION);
+    show_tab(page);
     page.select(".breakpoint[aria-label*='votedFor ← candidate']").press(&Key::Enter);
     page.select(".algorithm select").press("Node B");
     page.evaluate("window.quorate.play()");
-    wait_for_text(&page, ".is-current", "votes for B in term 1");
+    wait_for_text(page, ".is-current", "votes for B in term 1");
 }
 
-#[test]
-fn bug_switch_injects_the_bug_and_finds_a_failing_run() {
-    let page = open(IDLE_CLUSTER);
-    show_tab(&page);
+fn bug_switch_injects_the_bug_and_finds_a_failing_run(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
+    show_tab(page);
     page.select(".bug-switch[title^='r6:']").press(&Key::Enter);
-    wait_for_text(&page, ".has-bug", "Can violate LeaderCompleteness");
+    wait_for_text(page, ".has-bug", "Can violate LeaderCompleteness");
     assert!(page.script().contains("r6"), "{}", page.script());
     page.audit_in_full_tier();
     page.select(".bug-note button").press(&Key::Enter);
-    wait_for_text(&page, ".trace-verdict", "violated");
+    wait_for_text(page, ".trace-verdict", "violated");
 }
 
-#[test]
-fn lesson_step_links_to_its_line_on_a_phone() {
-    let page = PageBuilder::new("#/lab?preset=raft/figure-8&stop=3").phone().open();
+fn lesson_step_links_to_its_line_on_a_phone(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/figure-8&stop=3").phone());
     page.select(".story-strip .line-link").click();
-    wait_for_text(&page, ".is-current", "role ← leader");
+    wait_for_text(page, ".is-current", "role ← leader");
     page.wait_until(
         "the line to scroll into view",
         "const line = document.querySelector('.is-current code');
@@ -76,22 +82,20 @@ fn lesson_step_links_to_its_line_on_a_phone() {
     );
 }
 
-#[test]
-fn listing_follows_the_settings() {
-    let has_pre_vote = |script: &str| {
-        let page = PageBuilder::new(&run_fragment(script)).open();
-        show_tab(&page);
+fn listing_follows_the_settings(shared: &mut SharedPage) {
+    let mut has_pre_vote = |script: &str| {
+        let page = shared.open_run(script);
+        show_tab(page);
         page.select(".algorithm-body").text().contains("grant the pre-vote")
     };
     assert!(!has_pre_vote("raft n3\n10 end"));
     assert!(has_pre_vote("raft n3\n5 set prevote 1\n10 end"));
 }
 
-#[test]
-fn extension_appears_when_the_run_uses_it() {
-    let shows_transfer = |actions: &str| {
-        let page = open(&format!("raft n3 c0\n10 fire A election\n{actions}600 end"));
-        show_tab(&page);
+fn extension_appears_when_the_run_uses_it(shared: &mut SharedPage) {
+    let mut shows_transfer = |actions: &str| {
+        let page = shared.open_run(&format!("raft n3 c0\n10 fire A election\n{actions}600 end"));
+        show_tab(page);
         let text = page.select(".algorithm-body").text();
         assert!(!text.contains("reconfigure()"), "{text}");
         text.contains("send TimeoutNow")

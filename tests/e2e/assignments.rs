@@ -1,6 +1,7 @@
 //! Tests for composing, solving and grading assignments.
 
 use quorate_assignment::{Assignment, Catalog, LabStep};
+use quorate_catalog::{ClientScenario, PROTOCOLS, example, exercise_script, exercise_variants};
 use quorate_guided_labs::find_step;
 use quorate_lesson::Library;
 use serde_json::json;
@@ -214,36 +215,46 @@ fn scores_are_imported_only_on_request() {
     );
 }
 
-/// Returns the URL fragment of the student link for a definition without its `version`. It may have
-/// only labs and questions.
-pub(crate) fn link_to(definition: &str) -> String {
-    let catalog = Catalog {
-        library: Library { protocols: quorate_catalog::PROTOCOLS, script: |_, _| None },
-        variants: |_| "",
-        example: |_| None,
-        question: |id| quorate_catalog::ClientScenario::find(id).map(|question| question.script),
-        lab: |name, language| {
-            let step = find_step(name)?;
-            Some(LabStep { title: step.full_title(language), starter: step.starter(language) })
-        },
-    };
-    let assignment = Assignment::read(&format!("version = 1\n{definition}"));
-    let published = assignment.and_then(|assignment| assignment.publish(&catalog));
+/// The built-in items, as the composer knows them.
+const CATALOG: Catalog = Catalog {
+    library: Library { protocols: PROTOCOLS, script: exercise_script },
+    variants: exercise_variants,
+    example: |name| example(name).map(|lesson| (lesson.title(), lesson.try_script())),
+    question: |id| ClientScenario::find(id).map(|question| question.script),
+    lab: |name, language| {
+        let step = find_step(name)?;
+        Some(LabStep { title: step.full_title(language), starter: step.starter(language) })
+    },
+};
+
+/// Returns the URL fragment of the student link for an assignment definition.
+pub(crate) fn student_link(definition: &str) -> String {
+    let published = Assignment::read(definition).and_then(|it| it.publish(&CATALOG));
     published.unwrap_or_else(|error| panic!("{error}")).student_copy().link("")
 }
 
-/// Opens an assignment definition in the composer and returns the URL fragment of the student link.
-pub(crate) fn student_link(definition: &str) -> String {
-    let page = open("#/assignment");
-    page.find("heading", "For teachers");
-    page.audit_in_full_tier();
-    drop_file(&page, "assignment.toml", definition);
-    page.find("heading", "Total: 2 points");
-    page.find("button", "Share with students").click();
-    if Assignment::read(definition).is_ok_and(|assignment| assignment.id.is_empty()) {
-        page.find("button", "I have shared it before").click();
+/// Like [`student_link`], but for a definition without its `version`.
+pub(crate) fn link_to(definition: &str) -> String {
+    student_link(&format!("version = 1\n{definition}"))
+}
+
+/// The other tests create their links natively, which saves them a visit to the composer.
+#[test]
+fn the_composer_shares_a_dropped_definition_as_the_library_does() {
+    let tasks = "version = 1\nid = 'hw'\ntitle = 'Tasks'\n[[item]]\nlesson = 'raft/single'\n\
+                 [[item]]\nexercise = 'exercise/two-leaders'\n[[item]]\nlab = 'broadcast/1'";
+    for (definition, total) in [(QUESTIONS, "Total: 2 points"), (tasks, "Total: 3 points")] {
+        let page = open("#/assignment");
+        page.find("heading", "For teachers");
+        page.audit_in_full_tier();
+        drop_file(&page, "assignment.toml", definition);
+        page.find("heading", total);
+        page.find("button", "Share with students").click();
+        if !definition.contains("id =") {
+            page.find("button", "I have shared it before").click();
+        }
+        assert_eq!(url_fragment_in_field(&page, "Student link"), student_link(definition));
     }
-    url_fragment_in_field(&page, "Student link")
 }
 
 #[test]
@@ -277,7 +288,7 @@ fn progress_is_merged_across_tabs_and_can_be_imported_without_storage() {
     let has_answer = "return document.querySelector('textarea')?.value === 'Pigeonhole'";
     page.wait_until("the imported answer", has_answer);
     let submission = submit(&page);
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(submission)]);
+    page.go_to(&submission);
     page.wait_for_text("This link is valid");
     page.assert_accessible();
 }
@@ -434,10 +445,6 @@ pub(crate) fn final_grades(page: &Page) -> Vec<String> {
     grades.filter(|grade| !grade.is_empty()).collect()
 }
 
-pub(crate) fn go_to(page: &Page, fragment: &str) {
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
-}
-
 /// Exports a backup, clears the browser's storage, and returns the backup.
 fn back_up_and_clear(page: &Page, back_up: fn(&Page) -> String) -> String {
     let backup = back_up(page);
@@ -446,7 +453,7 @@ fn back_up_and_clear(page: &Page, back_up: fn(&Page) -> String) -> String {
 }
 
 pub(crate) fn restore(page: &Page, backup: &str) {
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.find("button", "Export progress");
     drop_file(page, "quorate-progress.txt", backup);
     page.wait_for_text("Progress imported");
@@ -474,7 +481,7 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     assert!(grades[..2] == ["10", "10"] && grades[2].ends_with(".5"), "{grades:?}");
 
     restore(&page, &back_up_and_clear(&page, back_up));
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page), grades);
     page.find("button", "Export for Moodle").click();
     page.wait_for_text("This gradebook was restored from a backup");
@@ -533,7 +540,7 @@ fn download_from_before_a_restore_is_not_fresh_even_after_a_reload() {
     page.find("button", "Export for Moodle");
     let downloaded = page.evaluate("return Date.now()");
     restore(&page, &back_up_and_clear(&page, back_up));
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.reload();
     page.find("button", "Export for Moodle");
 
@@ -614,7 +621,7 @@ fn backup_merges_answers_and_keeps_conflicting_code() {
     page.find("heading", "1 of 2 done");
     save_code("old");
     let backup = back_up_and_clear(&page, export_progress);
-    go_to(&page, &link);
+    page.go_to(&link);
     page.select(".number-answer input").press("3");
     page.find("heading", "1 of 2 done");
     save_code("new");
@@ -640,14 +647,14 @@ fn sharing_again_distinguishes_a_correction_from_a_new_assignment() {
         page.find("button", "Share with students").click();
         choice.into_iter().for_each(|choice| page.find("button", choice).click());
         let link = url_fragment_in_field(&page, "Student link");
-        go_to(&page, &link);
+        page.go_to(&link);
         link
     };
     share(None);
     page.find("radio", "The leader").click();
     page.find("heading", "1 of 1 done");
 
-    go_to(&page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find_by_prefix("button", "Who appends").click();
     page.find("textbox", "Choice 1").press("er");
     let corrected = share(Some("Share as a correction"));
@@ -655,19 +662,19 @@ fn sharing_again_distinguishes_a_correction_from_a_new_assignment() {
     page.find("heading", "1 of 1 done");
     page.audit_in_full_tier();
 
-    go_to(&page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find("textbox", "Assignment title").press("2");
     share(Some("Share as a new assignment"));
     page.find("heading", "0 of 1 done");
     page.find("radio", "A follower").click();
     page.find("heading", "1 of 1 done");
 
-    go_to(&page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find("button", "Duplicate").click();
     page.wait_for_text("is under “Stored assignments”");
     share(None);
     page.find("heading", "0 of 1 done");
-    go_to(&page, &corrected);
+    page.go_to(&corrected);
     page.find("heading", "Homework 1");
     assert_eq!(page.find("radio", "The leader").property("checked").as_deref(), Some("true"));
 }
@@ -692,11 +699,11 @@ fn handwritten_definitions_with_one_title_are_shared_only_with_their_own_ids() {
         page.find("button", "Close").click();
         link
     });
-    go_to(&page, &links[0]);
+    page.go_to(&links[0]);
     page.find("heading", "0 of 2 done");
     page.select("textarea").press("Pigeonhole");
     page.find("heading", "1 of 2 done");
-    go_to(&page, &links[1]);
+    page.go_to(&links[1]);
     page.wait_for_text("matter");
     page.find("heading", "0 of 2 done");
 }

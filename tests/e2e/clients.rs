@@ -4,8 +4,16 @@ use serde_json::json;
 
 use crate::downloads::benchmarked_sites;
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 use crate::simulator::run_fragment;
+use crate::tiers::sample;
+
+tests_in_one_page! {
+    an_amber_outcome_leads_to_the_stale_read,
+    the_check_tab_lists_a_stale_read_before_the_run_settles,
+    roles_hold_in_both_runs_of_a_comparison,
+}
 
 /// A short run, because the page also runs it with 19 more seeds.
 const SHORT: &str = "#/compare?s=1.raft.n3.c2.d1-2~vs.anti-entropy~1000.probe.100\
@@ -24,9 +32,8 @@ fn sentence(page: &Page) -> String {
 
 #[test]
 fn the_default_scenario_compares_five_protocols_accessibly() {
-    for builder in
-        [PageBuilder::new("#/compare"), PageBuilder::new("#/compare").phone().dark().chinese()]
-    {
+    let laptop = PageBuilder::new("#/compare");
+    for builder in sample(1, [laptop.clone().phone().dark().chinese(), laptop]) {
         let page = open(builder);
         assert_eq!(
             page.evaluate("return document.querySelectorAll('.client-play').length"),
@@ -130,21 +137,19 @@ fn client_lanes_do_not_shrink_the_cluster_on_a_phone() {
     assert_eq!(stage(PROBED, ".scrubber-lanes > svg .client-answered"), without);
 }
 
-#[test]
-fn an_amber_outcome_leads_to_the_stale_read() {
+fn an_amber_outcome_leads_to_the_stale_read(shared: &mut SharedPage) {
     let link = "1.zab.n5.c2.x1.w0.ttcp~1000.X.E.S5~1500.cut.A-BCDE~1510.X.E.S6\
                 ~1700.Y.A.G~1800.heal~3000.end";
-    let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
+    let page = shared.open(PageBuilder::new(&format!("#/lab?s={link}")));
     page.wait_for_text("ZAB permits this.");
     page.find("button", "Go to the read").click();
     page.wait_for("the read", |state| state["time"].as_f64().is_some_and(|time| time < 1_800.0));
 }
 
-#[test]
-fn the_check_tab_lists_a_stale_read_before_the_run_settles() {
+fn the_check_tab_lists_a_stale_read_before_the_run_settles(shared: &mut SharedPage) {
     let link = "1.zab.n5.c2.x1.w0.ttcp~1000.X.E.S5~1500.cut.A-BCDE~1510.X.E.S6\
                 ~1700.Y.A.G~1800.crash.BC~1810.end";
-    let page = PageBuilder::new(&format!("#/lab?s={link}")).open();
+    let page = shared.open(PageBuilder::new(&format!("#/lab?s={link}")));
     assert_eq!(page.select("#tab-check .is-unsafe").text(), "1 anomaly");
     page.tab("Properties");
     page.wait_for_panel_text("Y read x = 5");
@@ -152,10 +157,9 @@ fn the_check_tab_lists_a_stale_read_before_the_run_settles() {
     assert!(page.select(".run-outcome.is-caution").text().contains("Y read x = 5"));
 }
 
-#[test]
-fn roles_hold_in_both_runs_of_a_comparison() {
-    let page =
-        PageBuilder::new("#/lab?s=1.raft.n5.c2.x1.w0~vs.zab.ttcp~1000.crash.L~2000.end").open();
+fn roles_hold_in_both_runs_of_a_comparison(shared: &mut SharedPage) {
+    let page = shared
+        .open(PageBuilder::new("#/lab?s=1.raft.n5.c2.x1.w0~vs.zab.ttcp~1000.crash.L~2000.end"));
     page.wait_for("both runs", |state| state["beside"].is_object());
     page.more("Restart all crashed nodes");
     page.wait_for("no crashed node", |state| {

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::SharedPage;
 
 /// Rounds the coordinates, because a node that has been animated has more decimal places.
 const POSITIONS: &str = "return [...document.querySelectorAll('#stage .node')]
@@ -64,9 +65,10 @@ fn every_screen_shows_the_whole_stage() {
 
 #[test]
 fn a_short_window_shows_the_cluster_the_headline_and_play() {
+    let mut shared = SharedPage::default();
     for (width, height) in [(844, 390), (1280, 590)] {
-        let page = PageBuilder::new(ELECTION).size(width, height).open();
-        wait_until_in_view(&page, &["#node-A .fact", ".key-entry", ".sentences", ".is-play"]);
+        let page = shared.open(PageBuilder::new(ELECTION).size(width, height));
+        wait_until_in_view(page, &["#node-A .fact", ".key-entry", ".sentences", ".is-play"]);
     }
 }
 

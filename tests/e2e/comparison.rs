@@ -4,8 +4,16 @@
 use serde_json::{Value, json};
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::run_fragment;
 use crate::tiers::sample;
+
+tests_in_one_page! {
+    comparison_can_be_created_and_shared,
+    gallery_links_to_comparisons,
+    a_new_run_keeps_both_protocols_and_the_settings_shown,
+    an_item_for_the_whole_cluster_has_its_effect_in_both_runs,
+}
 
 /// A comparison in which node B becomes the Raft leader. The Paxos run has no leader.
 const RAFT_VS_PAXOS: &str =
@@ -57,12 +65,10 @@ fn panel_indicates_selected_protocol() {
     );
 }
 
-#[test]
-fn comparison_can_be_created_and_shared() {
-    let page = PageBuilder::new(&run_fragment(
+fn comparison_can_be_created_and_shared(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(&run_fragment(
         "raft n5 c2 x1 w0\n100 fire B election\n300 crash C\n400 end",
-    ))
-    .open();
+    )));
     page.select("#protocol-menu").click();
     page.find("menuitem", "Compare with…").click();
     page.find("menuitem", "Compare Raft with");
@@ -76,9 +82,8 @@ fn comparison_can_be_created_and_shared() {
     assert!(code.contains("vs.basic-paxos"), "{code}");
 }
 
-#[test]
-fn gallery_links_to_comparisons() {
-    let page = PageBuilder::new("#/gallery").open();
+fn gallery_links_to_comparisons(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/gallery"));
     page.find("link", "How they differ").click();
     page.select(".comparison-table");
     page.find("heading", "Side by side");
@@ -103,8 +108,9 @@ fn comparison_is_accessible() {
 
 #[test]
 fn comparison_lesson_fits_viewport() {
+    let mut shared = SharedPage::default();
     for (width, height) in [(1280, 800), (360, 740)] {
-        let page = PageBuilder::new("#/lab?preset=vs/raft-zab").size(width, height).open();
+        let page = shared.open(PageBuilder::new("#/lab?preset=vs/raft-zab").size(width, height));
         page.state();
         page.flush_layout();
         let continue_button = page.find("button", "Continue");
@@ -124,23 +130,21 @@ fn comparison_lesson_fits_viewport() {
     }
 }
 
-#[test]
-fn a_new_run_keeps_both_protocols_and_the_settings_shown() {
+fn a_new_run_keeps_both_protocols_and_the_settings_shown(shared: &mut SharedPage) {
     let url = "#/lab?s=1.raft.n5.c1.x1.w0~vs.zab.ttcp~700.crash.E~800.crash.A~900.end";
-    let page = PageBuilder::new(url).open();
+    let page = shared.open(PageBuilder::new(url));
     page.tab("Settings");
     page.fill("Maximum latency", "30");
     page.fill("Nodes", "3");
     page.find("button", "Start new run").click();
     let expected = "#/lab?s=1.raft.n3.c1.x1.d10-30.w0~vs.zab.ttcp~800.crash.A";
-    page.wait(|| page.url().contains(".n3.").then_some(()));
+    page.wait_until("the new run", "return location.hash.includes('.n3.')");
     assert_eq!(page.evaluate("return location.hash"), expected);
 }
 
-#[test]
-fn an_item_for_the_whole_cluster_has_its_effect_in_both_runs() {
+fn an_item_for_the_whole_cluster_has_its_effect_in_both_runs(shared: &mut SharedPage) {
     // C leads the first run, and E the second.
-    let page = PageBuilder::new("#/lab?s=1.raft.n5.c1.x1.w0~vs.zab.ttcp~900.end").open();
+    let page = shared.open(PageBuilder::new("#/lab?s=1.raft.n5.c1.x1.w0~vs.zab.ttcp~900.end"));
     let statuses =
         |state: &Value| Vec::from_iter((0..5).map(|node| json!(node_statuses(state, node))));
     page.more("Crash leader");

@@ -3,11 +3,23 @@
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
-use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+use crate::shared_page::{SharedPage, tests_in_one_page};
+use crate::simulator::{IDLE_CLUSTER, run_fragment};
 
-#[test]
-fn leader_crashes_with_one_click() {
-    let page = open(IDLE_CLUSTER);
+tests_in_one_page! {
+    leader_crashes_with_one_click,
+    space_plays_after_a_click_but_activates_a_button_reached_with_tab,
+    counterexample_fits_a_phone,
+    a_setting_without_an_effect_says_why,
+    conflicting_setting_stays_in_its_field_with_an_error,
+    escape_closes_one_layer_at_a_time,
+    phone_controls_are_labeled_and_large,
+    new_run_uses_a_field_value_that_was_committed_after_the_last_render,
+    playback_can_start_during_a_partition,
+}
+
+fn leader_crashes_with_one_click(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Crash leader").click();
     page.wait_for_action("crash L");
     page.find("button", "Restart B").click();
@@ -15,9 +27,8 @@ fn leader_crashes_with_one_click() {
     page.select(".tool[aria-disabled=true]");
 }
 
-#[test]
-fn space_plays_after_a_click_but_activates_a_button_reached_with_tab() {
-    let page = open(IDLE_CLUSTER);
+fn space_plays_after_a_click_but_activates_a_button_reached_with_tab(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Crash leader").click();
     for label in ["Pause", "Play"] {
         page.press(" ");
@@ -54,12 +65,13 @@ fn present_precedes_share_in_lessons() {
 
 #[test]
 fn click_opens_menu_without_moving_node() {
+    let mut shared = SharedPage::default();
     for (builder, tab) in [
         (PageBuilder::new(&run_fragment(IDLE_CLUSTER)), "State"),
         (PageBuilder::new(&run_fragment(IDLE_CLUSTER)), "Random tests"),
         (PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone(), "Messages"),
     ] {
-        let page = builder.reduced_motion().open();
+        let page = shared.open(builder.reduced_motion());
         page.tab(tab);
         let position = || {
             page.wait_until_settled();
@@ -78,9 +90,8 @@ fn click_opens_menu_without_moving_node() {
     }
 }
 
-#[test]
-fn counterexample_fits_a_phone() {
-    let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone().open();
+fn counterexample_fits_a_phone(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone());
     page.tab("Properties");
     page.find("button", "Find a run that shows a bug").click();
     page.select(".trace-steps");
@@ -92,18 +103,16 @@ fn counterexample_fits_a_phone() {
     page.audit_in_full_tier();
 }
 
-#[test]
-fn a_setting_without_an_effect_says_why() {
-    let page = open("1.swim.n3.ttcp.Plifeguard-0~10.end");
+fn a_setting_without_an_effect_says_why(shared: &mut SharedPage) {
+    let page = shared.open_run("1.swim.n3.ttcp.Plifeguard-0~10.end");
     page.tab("Settings");
     page.wait_for_text("TCP and streams always deliver in order");
     page.wait_for_text("this protocol stores nothing on disk");
     page.wait_for_text("No effect while “Lifeguard (local health awareness)” is off.");
 }
 
-#[test]
-fn conflicting_setting_stays_in_its_field_with_an_error() {
-    let page = open(IDLE_CLUSTER);
+fn conflicting_setting_stays_in_its_field_with_an_error(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab("Settings");
     let field = |name| page.find_by_prefix("textbox", name);
     let enter = |name, value| field(name).overwrite(value, Key::Enter);
@@ -116,9 +125,8 @@ fn conflicting_setting_stays_in_its_field_with_an_error() {
     assert!(is_cleared.is_some(), "the error should disappear");
 }
 
-#[test]
-fn escape_closes_one_layer_at_a_time() {
-    let page = PageBuilder::new("#/lab?preset=raft/partition&stop=1").open();
+fn escape_closes_one_layer_at_a_time(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/partition&stop=1"));
     page.find("button", "Continue").click();
     page.find("button", "Partition").click();
     page.find("button", "Menu").click();
@@ -173,19 +181,18 @@ fn small_touch_targets(page: &Page) -> serde_json::Value {
     )
 }
 
-#[test]
-fn phone_controls_are_labeled_and_large() {
-    let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone().open();
+fn phone_controls_are_labeled_and_large(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone());
     for label in ["Crash leader", "Partition", "More"] {
         assert_eq!(page.find("button", label).text(), label);
     }
     assert_eq!(page.find_by_prefix("button", "Write x = 5").text(), "Write");
     for tab in ["Settings", "Random tests", "State"] {
         page.tab(tab);
-        assert_eq!(small_touch_targets(&page), json!([]), "{tab}");
+        assert_eq!(small_touch_targets(page), json!([]), "{tab}");
     }
     page.open_menu("B");
-    assert_eq!(small_touch_targets(&page), json!([]));
+    assert_eq!(small_touch_targets(page), json!([]));
 }
 
 /// JavaScript that lists the controls whose touch area is less than 44 pixels wide or tall. The
@@ -222,7 +229,7 @@ fn main_pages_have_large_touch_targets() {
         ("#/editor", ".code-area"),
         ("#/assignment", "main.assignment a"),
     ] {
-        page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
+        page.go_to(fragment);
         page.select(css);
         page.flush_layout();
         assert_eq!(page.evaluate(SMALL_TOUCH_AREAS), json!([]), "{fragment}");
@@ -263,9 +270,8 @@ fn lesson_and_handout_end_with_takeaway() {
     assert_ne!(page.select(".handout > header + p").property("textContent"), Some(String::new()));
 }
 
-#[test]
-fn new_run_uses_a_field_value_that_was_committed_after_the_last_render() {
-    let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).open();
+fn new_run_uses_a_field_value_that_was_committed_after_the_last_render(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(&run_fragment(IDLE_CLUSTER)));
     page.tab("Settings");
     page.select(".new-run .pair input");
     // Both events are dispatched in one event loop task, so the form cannot re-render between them.
@@ -278,9 +284,8 @@ fn new_run_uses_a_field_value_that_was_committed_after_the_last_render() {
     page.wait_for("seven nodes", |state| state["nodes"].as_array().map(Vec::len) == Some(7));
 }
 
-#[test]
-fn playback_can_start_during_a_partition() {
-    let page = open("1.raft.n3.w0~100.cut.A-BC~2000.end");
+fn playback_can_start_during_a_partition(shared: &mut SharedPage) {
+    let page = shared.open_run("1.raft.n3.w0~100.cut.A-BC~2000.end");
     page.state();
     page.evaluate("quorate.seek(1)");
     page.wait_until_gone("button", "Heal all links");

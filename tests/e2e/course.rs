@@ -164,6 +164,15 @@ fn finish_lesson(page: &Page, name: &str) {
     assert!(finished.is_some(), "{name} did not end");
 }
 
+/// Stores a solution, and leaves the outline, which reads the progress when it opens.
+fn store_solution(page: &Page, exercise: &str) {
+    let solve = "localStorage['quorate-progress'] ??= '';
+        localStorage['quorate-progress'] += `${arguments[0]}\\t1.raft\\n`;
+        location.hash = '#/gallery'";
+    page.evaluate_with(solve, vec![json!(exercise)]);
+    page.select(".path");
+}
+
 #[test]
 fn a_reader_who_leaves_after_every_lesson_meets_each_one_once() {
     let page = PageBuilder::new("#/learn").reduced_motion().open();
@@ -178,8 +187,16 @@ fn a_reader_who_leaves_after_every_lesson_meets_each_one_once() {
     let mut skips_lab = false;
     for place in std::iter::successors(Place::first(None), |place| place.next()) {
         let name = place.activity().name;
+        // The lower tiers read two weeks, which have lessons, exercises and a lab.
+        let is_sampled = by_tier([4, 5].contains(&place.week.number), true);
         match place.activity().kind {
             ActivityKind::Lesson if read.contains(&name) => {}
+            ActivityKind::Lesson if !is_sampled => {
+                let finish = "localStorage['quorate-finished'] += ` ${arguments[0]}`";
+                page.evaluate_with(finish, vec![json!(name)]);
+                skips_lab = false;
+            }
+            ActivityKind::Exercise if !is_sampled => store_solution(&page, name),
             // This reader writes no code, and opens the lesson after a lab by its own link.
             ActivityKind::LabStep => skips_lab = true,
             ActivityKind::Lesson if std::mem::take(&mut skips_lab) => {
@@ -194,11 +211,7 @@ fn a_reader_who_leaves_after_every_lesson_meets_each_one_once() {
             }
             ActivityKind::Exercise => {
                 assert_eq!(leave(&page), place.fragment());
-                let solve = "localStorage['quorate-progress'] ??= '';
-                    localStorage['quorate-progress'] += `${arguments[0]}\\t1.raft\\n`;
-                    location.hash = '#/gallery'";
-                page.evaluate_with(solve, vec![json!(name)]);
-                page.select(".path");
+                store_solution(&page, name);
             }
         }
     }
@@ -219,7 +232,7 @@ fn continue_returns_to_the_step_from_the_outline_and_the_home_page() {
             "#/lab?preset=totem/recovery&week=4&weeks=4,9&stop=2",
         ),
     ] {
-        page.evaluate_with("location.hash = arguments[0]", vec![json!(lesson)]);
+        page.go_to(lesson);
         take_step(&page);
         page.find("heading", heading);
         // A lesson from the gallery is not part of the course, and leaves the place unchanged.

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
+use crate::tiers::sample;
 
 /// Short runs, because the page also repeats them with 19 more seeds.
 const SIZES: &str = "title Sizes\nvary n 3 5\nplot write_stall\nraft nodes=$n clients=1 delay=1ms\n\
@@ -28,10 +29,8 @@ fn open(builder: PageBuilder) -> Page {
 
 #[test]
 fn a_curve_is_accessible_and_fits_a_phone() {
-    let fragment = fragment("compare");
-    for builder in
-        [PageBuilder::new(&fragment), PageBuilder::new(&fragment).phone().dark().chinese()]
-    {
+    let laptop = PageBuilder::new(&fragment("compare"));
+    for builder in sample(1, [laptop.clone().phone().dark().chinese(), laptop]) {
         let page = open(builder);
         let fits = page.evaluate("return document.documentElement.scrollWidth <= innerWidth");
         assert_eq!(fits, json!(true));

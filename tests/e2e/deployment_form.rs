@@ -76,6 +76,10 @@ fn the_keyboard_places_five_replicas_so_that_no_lost_region_stops_writes() {
     let page = open_form("#/compare/leader-placement");
     // Vary nothing, instead of the leader's region.
     step(&page, "Vary", Key::Up, 1);
+    // Each edit runs every row again. Without a curve, two rows must stay.
+    for row in ["Multi-Paxos", "ZAB", "Totem"] {
+        press(&page, &format!("Remove the row {row}"));
+    }
     // The form rejects this name, and moves the focus to a button that offers a valid one.
     page.find("textbox", "Name of region 1").overwrite("us-east-1", Key::Enter);
     page.wait_until("the offer", "return document.activeElement.textContent.includes('useast')");
@@ -91,9 +95,7 @@ fn the_keyboard_places_five_replicas_so_that_no_lost_region_stops_writes() {
 
     // Vary the leader's region again, and keep only Raft.
     step(&page, "Vary", Key::Down, 1);
-    for row in ["Multi-Paxos", "ZAB", "Totem", "Anti-entropy"] {
-        press(&page, &format!("Remove the row {row}"));
-    }
+    press(&page, "Remove the row Anti-entropy");
     let table = markdown(&page);
     let median = |region: &str| median_milliseconds(&table, region);
     assert!(median("useast") < median("paris") && median("paris") < median("tokyo"), "{table:#?}");

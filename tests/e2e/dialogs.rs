@@ -1,6 +1,6 @@
 //! However a dialog closes, a keyboard user can continue where they were.
 
-use crate::assignments::{QUESTIONS, enter_student_details, go_to, open, submit};
+use crate::assignments::{QUESTIONS, enter_student_details, open, submit};
 use crate::exercises::url_fragment_in_field;
 use crate::page::{Key, Page};
 use crate::progress::drop_file;
@@ -54,7 +54,7 @@ fn check_simulator(page: &Page) {
     close(page, "Close");
     assert_eq!(page.focused_name(), "Menu");
 
-    go_to(page, "#/lab?preset=exercise/two-leaders");
+    page.go_to("#/lab?preset=exercise/two-leaders");
     page.select(".goal-rows");
     page.more("Isolate leader");
     page.evaluate("return window.quorate.seek(3000)");
@@ -62,7 +62,7 @@ fn check_simulator(page: &Page) {
 }
 
 fn check_editor(page: &Page) {
-    go_to(page, "#/editor/labs/broadcast/1");
+    page.go_to("#/editor/labs/broadcast/1");
     crate::editor::wait_for_initial_code(page);
     check(page, "Reset step", &["Cancel", "Replace"]);
     check(page, "API reference", &[]);
@@ -89,7 +89,7 @@ fn share(page: &Page, is_correction: bool) -> String {
 
 /// Returns the student links of two versions of an assignment.
 fn check_composer(page: &Page) -> [String; 2] {
-    go_to(page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.wait_for_text("Open assignment definition");
     drop_file(page, "quorums.toml", QUESTIONS);
     page.find("heading", "Total: 2 points");
@@ -124,9 +124,9 @@ fn check_composer(page: &Page) -> [String; 2] {
 
 /// Returns the student's submission.
 fn check_student(page: &Page, [first, second]: &[String; 2]) -> String {
-    go_to(page, first);
+    page.go_to(first);
     enter_student_details(page, "s1", "Ada");
-    go_to(page, second);
+    page.go_to(second);
     check(page, "Compare versions", &["Keep the current version"]);
     page.key(Key::Enter);
     close_to_content(page, "Go back to the previous version");
@@ -152,7 +152,7 @@ fn check_student(page: &Page, [first, second]: &[String; 2]) -> String {
 }
 
 fn check_gradebook(page: &Page, submission: &str) {
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("heading", "Gradebook");
     drop_file(page, "quorums.toml", QUESTIONS);
     page.wait_for_text("Grade something else");
@@ -171,7 +171,7 @@ fn check_gradebook(page: &Page, submission: &str) {
     page.key(Key::Enter);
     close_to_content(page, "Delete submissions and scores");
 
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.select("main.gallery");
     let (name, backup) = download(page, "Export progress");
     close(page, "Close");

@@ -2,15 +2,17 @@
 
 use serde_json::json;
 
-use crate::page::{Page, PageBuilder};
+use crate::page::PageBuilder;
+use crate::shared_page::SharedPage;
 
 /// A 1280 x 1024 window at 400% zoom.
-fn open_zoomed(target: &str) -> Page {
-    PageBuilder::new(target).size(320, 256).reduced_motion().open()
+fn zoomed(target: &str) -> PageBuilder {
+    PageBuilder::new(target).size(320, 256).reduced_motion()
 }
 
 #[test]
 fn nothing_covers_the_focus_at_400_percent_zoom() {
+    let mut shared = SharedPage::default();
     let covered_controls = "
         return [...document.querySelectorAll('main button, main input')].filter((control) => {
             control.focus();
@@ -23,7 +25,7 @@ fn nothing_covers_the_focus_at_400_percent_zoom() {
         ("#/lab?s=1.raft.x1~vs.zab~600.end", "#partition"),
         ("#/gallery/lectures?select=9", ".selection-bar"),
     ] {
-        let page = open_zoomed(target);
+        let page = shared.open(zoomed(target));
         page.select(css);
         page.flush_layout();
         assert_eq!(page.evaluate(covered_controls), json!([]), "{target}");
@@ -41,7 +43,7 @@ fn lesson_bar_shows_the_step_when_enlarged() {
         const buttons = [...document.querySelectorAll('.story-bar button')];
         return step.closest('.story-progress').clientWidth >= right - left
             && !buttons.some((button) => overlaps(button.getBoundingClientRect()))";
-    let page = open_zoomed("#/lab?preset=raft/figure-8&stop=4");
+    let page = zoomed("#/lab?preset=raft/figure-8&stop=4").open();
     page.select(".story-progress b");
     // A scroll bar takes some of the width.
     page.resize(295, 256);

@@ -9,6 +9,7 @@ use serde_json::json;
 
 use crate::budgets;
 use crate::page::{Page, PageBuilder, dist_dir};
+use crate::tiers::sample;
 
 /// A blank page, used to set up throttling before the app loads.
 const BLANK: &str = "<!doctype html><link rel=icon href=data:,>";
@@ -113,7 +114,9 @@ fn each_kind_of_link_shows_its_picture_within_its_budget() {
             return [...sizes.values()].reduce((sum, size) => sum + size, 0)"
         )
     };
-    for (link, language) in LINKS.iter().flat_map(|it| Language::COMPLETE.map(|tag| (it, tag))) {
+    // A translation downloads the same files as English, and its catalogs too.
+    let languages = || sample(1, Language::COMPLETE.into_iter().rev());
+    for (link, language) in LINKS.iter().flat_map(|it| languages().map(move |tag| (it, tag))) {
         let url = format!("?play=0&lang={}{}", language.tag(), link.fragment);
         let page = PageBuilder::new(&url).with_script(&allow_only(link.files)).compressed().open();
         wait_for_picture(&page, link);

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::assignments::{QUESTIONS, go_to};
+use crate::assignments::QUESTIONS;
 use crate::page::{Key, Page};
 use crate::progress::drop_file;
 use crate::simulator::{open, run_fragment};
@@ -102,7 +102,7 @@ fn check_step_slider(page: &Page) {
 
 /// The browser runs this drag, and reports both Escape and a release outside as a bare `dragend`.
 fn check_reordering(page: &Page) {
-    go_to(page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.wait_for_text("Open assignment definition");
     drop_file(page, "quorums.toml", QUESTIONS);
     page.find("heading", "Total: 2 points");
@@ -126,7 +126,7 @@ fn every_drag_forgives_a_sloppy_hand() {
     check_panning(&page);
     check_step_slider(&page);
 
-    go_to(&page, &run_fragment("rumor n100 c1 x5\n0 X A S5\n7900 end"));
+    page.go_to(&run_fragment("rumor n100 c1 x5\n0 X A S5\n7900 end"));
     page.select(".spread-chart svg");
     page.wait_until_settled();
     check_time_axis(&page, ".spread-chart", 8_000.0);

@@ -43,8 +43,16 @@ pub(crate) enum Locator {
     Css(String),
 }
 
+/// An element that a [`Locator`] has matched.
+#[derive(Clone, Debug)]
+enum Found {
+    /// The ID in DevTools. Most tests only assert that the element exists, and need no more.
+    Node(u64),
+    Handle(Handle),
+}
+
 impl Locator {
-    fn wait(&self, page: &Page) -> Handle {
+    fn wait(&self, page: &Page) -> Found {
         page.wait(|| self.find(page)).unwrap_or_else(|| match self {
             Locator::Name { role, .. } | Locator::Prefix { role, .. } => {
                 panic!("no element matches {self:?}; found: {:?}", page.names(role))
@@ -53,32 +61,36 @@ impl Locator {
         })
     }
 
-    fn find(&self, page: &Page) -> Option<Handle> {
-        let found = match self {
+    fn find(&self, page: &Page) -> Option<Found> {
+        match self {
             Locator::Name { role, name } => {
-                page.query_accessibility_tree(role, Some(name)).into_iter().next()?
+                let nodes = page.query_accessibility_tree(role, Some(name));
+                Some(Found::Node(nodes.first()?.node))
             }
             Locator::Prefix { role, prefix } => {
                 let nodes = page.query_accessibility_tree(role, None);
-                nodes.into_iter().find(|node| node.name.starts_with(prefix))?
+                Some(Found::Node(nodes.iter().find(|node| node.name.starts_with(prefix))?.node))
             }
             Locator::Css(css) => {
                 let script = "return document.querySelector(`:is(${arguments[0]})`
                     + ':not(.first-picture *, [data-page=other] #static-home *)')";
-                return returned_element(page, script, vec![json!(css)]);
+                returned_element(page, script, vec![json!(css)]).map(Found::Handle)
             }
-        };
-        // WebDriver and DevTools use different element handles, so hand the element over in a
-        // global JavaScript variable. Each step fails if the element has been removed.
-        let object = page.try_devtools("DOM.resolveNode", json!({ "backendNodeId": found.node }));
-        let call = json!({
-            "objectId": object.ok()?["object"]["objectId"],
-            "functionDeclaration": "function () { window.found = this; }",
-        });
-        page.try_devtools("Runtime.callFunctionOn", call).ok()?;
-        let script = "const { found } = window; delete window.found; return found;";
-        returned_element(page, script, Vec::new())
+        }
     }
+}
+
+/// Converts a node of DevTools to WebDriver's handle, by way of a global JavaScript variable. Each
+/// step fails if the element has been removed.
+fn handle_of(page: &Page, node: u64) -> Option<Handle> {
+    let object = page.try_devtools("DOM.resolveNode", json!({ "backendNodeId": node }));
+    let call = json!({
+        "objectId": object.ok()?["object"]["objectId"],
+        "functionDeclaration": "function () { window.found = this; }",
+    });
+    page.try_devtools("Runtime.callFunctionOn", call).ok()?;
+    let script = "const { found } = window; delete window.found; return found;";
+    returned_element(page, script, Vec::new())
 }
 
 fn returned_element(page: &Page, script: &str, arguments: Vec<Value>) -> Option<Handle> {
@@ -101,20 +113,31 @@ fn unless_stale<T>(page: &Page, command: impl Future<Output = Result<T, CmdError
 pub(crate) struct Element<'page> {
     page: &'page Page,
     locator: Locator,
-    handle: RefCell<Handle>,
+    found: RefCell<Found>,
 }
 
 impl<'page> Element<'page> {
     /// Waits until `locator` matches an element.
     pub(crate) fn locate(page: &'page Page, locator: Locator) -> Self {
-        Element { page, handle: RefCell::new(locator.wait(page)), locator }
+        Element { page, found: RefCell::new(locator.wait(page)), locator }
+    }
+
+    /// Returns `None` if the element has left the document.
+    fn handle(&self) -> Option<Handle> {
+        let found = self.found.borrow().clone();
+        let handle = match found {
+            Found::Node(node) => handle_of(self.page, node)?,
+            Found::Handle(handle) => handle,
+        };
+        self.found.replace(Found::Handle(handle.clone()));
+        Some(handle)
     }
 
     fn run<T>(&self, command: impl AsyncFn(&Handle) -> Result<T, CmdError>) -> T {
-        let result = self.page.wait(|| {
-            let result = unless_stale(self.page, command(&self.handle.borrow()));
+        let result = self.page.poll(|| {
+            let result = self.handle().and_then(|it| unless_stale(self.page, command(&it)));
             if result.is_none() {
-                self.handle.replace(self.locator.wait(self.page));
+                self.found.replace(self.locator.wait(self.page));
             }
             result
         });
@@ -126,7 +149,7 @@ impl<'page> Element<'page> {
         if !self.page.has_devtools() {
             return self.run(async |it| it.click().await);
         }
-        let clicked = self.page.wait(|| {
+        let clicked = self.page.poll(|| {
             let center = self.run(async |it| {
                 self.page.client().execute(CLICK_TARGET_SCRIPT, vec![json!(it)]).await
             });

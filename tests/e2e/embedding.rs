@@ -2,7 +2,6 @@
 //! `embed.js`.
 
 use quorate_assignment::{Progress, Response, StudentCopy, Submission};
-use std::time::Duration;
 
 use serde_json::{Value, json};
 use static_server::Fault;
@@ -185,7 +184,9 @@ fn handout_reports_blocked_printing() {
     assert!(blocked_page.take_console().iter().any(|line| line.contains("allow-modals")));
 
     let allowed_page = print(&format!("{SANDBOX} allow-modals"));
-    allowed_page.pause(Duration::from_secs(2));
+    // Wait longer than `GRACE_MS`, after which the app would report a blocked dialog.
+    allowed_page.outwait_timers(2_000);
+    allowed_page.flush_effects();
     assert_eq!(
         allowed_page.evaluate("return document.querySelector('dialog [role=alert]')"),
         json!(null)
@@ -277,7 +278,7 @@ fn calls_wait_for_a_lazy_iframe_on_a_slow_network() {
     let page = course_page("<div style='height: 20000px'></div>").with_script(SLOW_NETWORK).open();
     let assert_pending = || {
         // Wait longer than `BOOT_GRACE_MS`, after which `embed.js` would report a failed load.
-        page.pause(Duration::from_secs(3));
+        page.outwait_timers(3_000);
         assert_eq!(page.evaluate("return settled"), json!(null));
     };
     assert_pending();

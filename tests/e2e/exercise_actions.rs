@@ -7,8 +7,10 @@ use quorate_scenario::{Scenario, decode, parse_action};
 use quorate_tests::repository;
 use serde_json::json;
 
-use crate::assignments::student_link;
+use crate::assignments::link_to;
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::SharedPage;
+use crate::tiers::sample;
 
 /// An exercise, a kind of action, and how a student performs it there.
 type Case = (&'static str, ActionKind, fn(&Page));
@@ -97,18 +99,22 @@ enum Place {
     Phone,
 }
 
-fn open(exercise: &str, place: Place) -> Page {
+/// The last differs from the first only in size.
+const PLACES: [Place; 4] = [Place::Phone, Place::Assigned, Place::Embedded, Place::Standalone];
+
+fn open<'a>(shared: &'a mut SharedPage, exercise: &str, place: Place) -> &'a Page {
     let fragment = format!("#/lab?preset=exercise/{exercise}");
     match place {
-        Place::Standalone => PageBuilder::new(&fragment).open(),
-        Place::Phone => PageBuilder::new(&fragment).phone().open(),
-        Place::Embedded => PageBuilder::new(&format!("?embed=1{fragment}")).size(688, 520).open(),
+        Place::Standalone => shared.open(PageBuilder::new(&fragment)),
+        Place::Phone => shared.open(PageBuilder::new(&fragment).phone()),
+        Place::Embedded => {
+            shared.open(PageBuilder::new(&format!("?embed=1{fragment}")).size(688, 520))
+        }
         Place::Assigned => {
-            let page = PageBuilder::new(&student_link(&format!(
-                "version = 1\ntitle = 'T'\nvariants = false\n\
-                 [[item]]\nexercise = 'exercise/{exercise}'\npoints = 2"
-            )))
-            .open();
+            let page = shared.open(PageBuilder::new(&link_to(&format!(
+                "id = '{exercise}'\ntitle = 'T'\nvariants = false\n\
+                 [[item]]\nexercise = 'exercise/{exercise}'"
+            ))));
             page.find("button", "Open exercise").click();
             page.find("link", "Back to assignment");
             page
@@ -118,15 +124,16 @@ fn open(exercise: &str, place: Place) -> Page {
 
 #[test]
 fn each_kind_of_action_in_a_solution_has_a_visible_control_everywhere() {
+    let mut shared = SharedPage::default();
     let needed = needed_kinds();
     assert!(needed.len() > 50, "only {} actions were read", needed.len());
     for kind in needed {
         assert!(CASES.iter().any(|case| case.1 == kind), "no case performs {kind:?}");
     }
 
-    for place in [Place::Standalone, Place::Assigned, Place::Embedded, Place::Phone] {
+    for place in sample(3, PLACES) {
         for cases in CASES.chunk_by(|one, next| one.0 == next.0) {
-            let page = open(cases[0].0, place);
+            let page = open(&mut shared, cases[0].0, place);
             for (exercise, kind, perform) in cases {
                 println!("{place:?}: {kind:?} in {exercise}");
                 page.find("button", "More");
@@ -135,7 +142,7 @@ fn each_kind_of_action_in_a_solution_has_a_visible_control_everywhere() {
                     actions.iter().filter(|it| ActionKind::from_action(&it.action) == *kind).count()
                 };
                 let before = count();
-                perform(&page);
+                perform(page);
                 assert!(page.wait(|| (count() > before).then_some(())).is_some());
             }
         }
@@ -151,36 +158,41 @@ const LINE_IS_IN_VIEW: &str = "
 
 #[test]
 fn an_exercise_says_how_to_act_until_the_first_action() {
-    let places = [Place::Standalone, Place::Assigned, Place::Embedded, Place::Phone];
     // The longest task with two runs, and the longest with one.
-    for exercise in ["membership", "one-rotation"] {
-        let column = PageBuilder::new(&format!("?embed=1#/lab?preset=exercise/{exercise}"));
-        let column = std::iter::once_with(|| column.size(312, 480).open());
-        for page in places.into_iter().map(|place| open(exercise, place)).chain(column) {
+    let exercises = ["membership", "one-rotation"];
+    let mut shared = SharedPage::default();
+    for place in PLACES {
+        for exercise in exercises {
+            let page = open(&mut shared, exercise, place);
             page.wait_until("the line to be in view", LINE_IS_IN_VIEW);
         }
     }
+    for exercise in exercises {
+        let column = PageBuilder::new(&format!("?embed=1#/lab?preset=exercise/{exercise}"));
+        shared.open(column.size(312, 480)).wait_until("the line to be in view", LINE_IS_IN_VIEW);
+    }
 
-    let page = open("forgotten-vote", Place::Standalone);
+    let page = open(&mut shared, "forgotten-vote", Place::Standalone);
     assert_eq!(
         page.select(".how-to-act").text(),
         "Select a node, link or message to act on it. You can act while paused."
     );
-    node_menu(&page, "C", "Crash");
+    node_menu(page, "C", "Crash");
     page.wait_until("the line to go", "return !document.querySelector('.how-to-act')");
 }
 
 /// Uses the size of a phone's window, less the browser's bars.
-fn open_on_short_phone(exercise: &str) -> Page {
-    PageBuilder::new(&format!("#/lab?preset=exercise/{exercise}")).size(390, 664).open()
+fn on_short_phone(exercise: &str) -> PageBuilder {
+    PageBuilder::new(&format!("#/lab?preset=exercise/{exercise}")).size(390, 664)
 }
 
 #[test]
 fn both_runs_of_an_exercise_have_servers_that_a_finger_can_hit() {
+    let mut shared = SharedPage::default();
     const NARROWEST: &str = "const bodies = [...document.querySelectorAll('.stage .node .body')];
         return bodies.length && Math.min(...bodies.map(it => it.getBoundingClientRect().width))";
     for exercise in ["figure-8", "membership", "lost-write"] {
-        let page = open_on_short_phone(exercise);
+        let page = shared.open(on_short_phone(exercise));
         let width = page.wait(|| page.evaluate(NARROWEST).as_f64().filter(|width| *width > 0.0));
         assert!(width.is_some_and(|width| width >= 28.0), "{exercise}: {width:?}");
     }
@@ -188,7 +200,7 @@ fn both_runs_of_an_exercise_have_servers_that_a_finger_can_hit() {
 
 #[test]
 fn the_instruction_of_a_tool_is_in_view_below_a_task() {
-    let page = open_on_short_phone("two-rings");
+    let page = on_short_phone("two-rings").open();
     page.find("button", "Partition").click();
     page.select(".tool-help");
     let is_in_view =
@@ -199,7 +211,7 @@ fn the_instruction_of_a_tool_is_in_view_below_a_task() {
 
 #[test]
 fn a_solved_exercise_links_to_its_solution() {
-    let page = open("two-leaders", Place::Standalone);
+    let page = PageBuilder::new("#/lab?preset=exercise/two-leaders").open();
     page.click_node_menu_item("B", "Isolate");
     assert!(!page.has("link", "Show my solution"));
     page.find("button", "Play").click();

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::loading::delay_fetch;
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::SharedPage;
 use crate::sharing::CAPTURE_DOWNLOADS;
 use crate::simulator::run_fragment;
 use crate::tiers::sample;
@@ -362,9 +363,10 @@ fn editor_keeps_excess_text_and_reports_it() {
 
 #[test]
 fn worksheets_have_no_answers_and_link_to_the_online_version() {
-    let print_sheet = |target: &str, button: &str| {
+    let mut shared = SharedPage::default();
+    let mut print_sheet = |target: &str, button: &str| {
         let print = "window.print = () => dispatchEvent(new Event('beforeprint'));";
-        let page = PageBuilder::new(target).with_script(print).open();
+        let page = shared.open(PageBuilder::new(target).with_script(print));
         page.share("Data");
         page.find("button", button).click();
         page.select(".handout > header .qr svg");

@@ -3,11 +3,28 @@
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
-#[test]
-fn node_pauses_and_resumes() {
-    let page = open(IDLE_CLUSTER);
+tests_in_one_page! {
+    node_pauses_and_resumes,
+    timer_fires_on_demand,
+    clock_can_be_skewed_and_reset,
+    disk_faults_can_be_injected,
+    pending_request_can_be_retried,
+    idle_client_cannot_retry,
+    invalid_request_shows_error,
+    selected_nodes_can_be_partitioned,
+    cut_tool_creates_partition,
+    message_can_be_delivered_dropped_delayed_and_duplicated,
+    cluster_wide_faults_can_be_injected,
+    actions_appear_in_event_log,
+    node_can_be_crashed_on_phone,
+    a_leaderless_protocol_has_a_crash_menu,
+}
+
+fn node_pauses_and_resumes(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.click_node_menu_item("B", "Pause");
     page.find_by_prefix("button", "Node B, leader, paused");
     page.click_node_menu_item("B", "Resume");
@@ -15,18 +32,16 @@ fn node_pauses_and_resumes() {
     assert_eq!(page.node_field("B", "status"), json!("up"));
 }
 
-#[test]
-fn timer_fires_on_demand() {
-    let page = open(IDLE_CLUSTER);
+fn timer_fires_on_demand(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.click_node_menu_item("D", "Fire now: election timeout");
     page.wait_for_action("fire D election");
     page.wait_for("a new candidate", |_| page.node_field("D", "role") == json!("candidate"));
     assert_eq!(page.node_field("D", "epoch").as_f64(), Some(2.0));
 }
 
-#[test]
-fn clock_can_be_skewed_and_reset() {
-    let page = open(IDLE_CLUSTER);
+fn clock_can_be_skewed_and_reset(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.click_node_menu_item("C", "10% fast");
     page.wait_for_action("skew C 100000");
     page.click_node_menu_item("C", "Accurate");
@@ -35,9 +50,8 @@ fn clock_can_be_skewed_and_reset() {
     page.wait_for_action("jump C 1000");
 }
 
-#[test]
-fn disk_faults_can_be_injected() {
-    let page = open(IDLE_CLUSTER);
+fn disk_faults_can_be_injected(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     for (menu_item, action) in [
         ("Lose acknowledged writes on crash", "disk A lie"),
         ("Stall writes", "disk A stall"),
@@ -68,9 +82,8 @@ fn client_sends_custom_request() {
     page.find_by_prefix("button", "Client X, idle");
 }
 
-#[test]
-fn pending_request_can_be_retried() {
-    let page = open(&IDLE_CLUSTER.replace("150 end", "150 X B S42\n151 end"));
+fn pending_request_can_be_retried(shared: &mut SharedPage) {
+    let page = shared.open_run(&IDLE_CLUSTER.replace("150 end", "150 X B S42\n151 end"));
     page.click_node_menu_item("A", "Retry X's request on this node");
     page.wait_for_action("retry X A");
     page.open_menu_of("Client X, waiting for A to complete SET x 42");
@@ -80,17 +93,15 @@ fn pending_request_can_be_retried() {
     page.wait_for("the second retry", |_| page.script().matches(" retry X\n").count() == 2);
 }
 
-#[test]
-fn idle_client_cannot_retry() {
-    let page = open(IDLE_CLUSTER);
+fn idle_client_cannot_retry(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.open_menu_of("Client X, idle");
     page.find("menuitem", "Send a request…");
     assert!(!page.has("menuitem", "Retry now"));
 }
 
-#[test]
-fn invalid_request_shows_error() {
-    let page = open(IDLE_CLUSTER);
+fn invalid_request_shows_error(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Custom request").click();
     let value = page.find("textbox", "Value");
     value.clear();
@@ -138,9 +149,8 @@ fn link_can_be_cut_and_healed() {
     page.wait_until_gone("button", "Link between C and D: cut");
 }
 
-#[test]
-fn selected_nodes_can_be_partitioned() {
-    let page = open(IDLE_CLUSTER);
+fn selected_nodes_can_be_partitioned(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     for name in ["Node A,", "Node B,"] {
         let position = page.find_by_prefix("button", name).center();
         page.drag(&[position], Page::SHIFT);
@@ -152,9 +162,8 @@ fn selected_nodes_can_be_partitioned() {
     page.wait_until_gone("button", "Heal all links");
 }
 
-#[test]
-fn cut_tool_creates_partition() {
-    let page = open(IDLE_CLUSTER);
+fn cut_tool_creates_partition(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Partition").click();
     let cluster_view = page.find("toolbar", "Cluster view");
     let (left, top, width, height) = cluster_view.rectangle();
@@ -178,27 +187,26 @@ fn first_message_endpoints(page: &Page) -> String {
     name.trim_start_matches("Drop: ").to_owned()
 }
 
-#[test]
-fn message_can_be_delivered_dropped_delayed_and_duplicated() {
-    let page = open(FIVE_NODES);
+fn message_can_be_delivered_dropped_delayed_and_duplicated(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     let in_flight_count = || page.state()["messages"].as_array().map_or(0, Vec::len);
     let before = in_flight_count();
     assert!(before >= 3, "{}", page.state());
 
     for (button, verb, added_count) in [("Duplicate", "copy", 1), ("Delay 50 ms", "hold", 0)] {
         let count = in_flight_count();
-        let endpoints = first_message_endpoints(&page);
+        let endpoints = first_message_endpoints(page);
         page.find("button", &format!("{button}: {endpoints}")).click();
         page.wait_for(verb, |_| page.script().contains(&format!(" {verb} ")));
         assert_eq!(in_flight_count(), count + added_count, "{button}");
     }
     let count = in_flight_count();
-    let endpoints = first_message_endpoints(&page);
+    let endpoints = first_message_endpoints(page);
     page.find("button", &format!("Drop: {endpoints}")).click();
     page.wait_for("the drop action", |_| page.script().contains(" drop "));
     assert!(in_flight_count() < count || page.panel_text().contains("will be dropped"));
 
-    let endpoints = first_message_endpoints(&page);
+    let endpoints = first_message_endpoints(page);
     let before = page.state();
     page.find("button", &format!("Deliver: {endpoints}")).click();
     page.wait_for("the deliver action", |_| page.script().contains(" now "));
@@ -208,9 +216,8 @@ fn message_can_be_delivered_dropped_delayed_and_duplicated() {
     assert_eq!(after["time"], before["time"], "time should not advance");
 }
 
-#[test]
-fn cluster_wide_faults_can_be_injected() {
-    let page = open(IDLE_CLUSTER);
+fn cluster_wide_faults_can_be_injected(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     for (menu_item, action) in [
         ("Slow network: 100–300 ms", "net delay 100-300"),
         ("Drop 10% of messages", "net loss 100"),
@@ -224,17 +231,15 @@ fn cluster_wide_faults_can_be_injected() {
     }
 }
 
-#[test]
-fn actions_appear_in_event_log() {
-    let page = open(IDLE_CLUSTER);
+fn actions_appear_in_event_log(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.click_node_menu_item("B", "Crash");
     page.tab("Event log");
     page.wait_for_panel_text("B crashes");
 }
 
-#[test]
-fn node_can_be_crashed_on_phone() {
-    let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone().open();
+fn node_can_be_crashed_on_phone(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(&run_fragment(IDLE_CLUSTER)).phone());
     page.click_node_menu_item("A", "Crash");
     page.wait_for_action("crash A");
 }
@@ -256,9 +261,8 @@ mod smoke {
     }
 }
 
-#[test]
-fn a_leaderless_protocol_has_a_crash_menu() {
-    let page = PageBuilder::new("#/lab?s=1.swim.n5~500.end").open();
+fn a_leaderless_protocol_has_a_crash_menu(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?s=1.swim.n5~500.end"));
     for (item, action) in [("Crash C", "crash C"), ("Restart C", "start C")] {
         page.find("button", "Crash").click();
         page.find("menuitem", item).click();

@@ -116,8 +116,20 @@ fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
     let page = open_picture_tab("#/lab?preset=raft/election&stop=1");
     page.find("button", "Animated").click();
     page.set_range([1, 4]);
+    // The page presses the button as it appears, because the export might outrun the test.
+    page.evaluate(
+        "new MutationObserver((_, observer) => {
+            const buttons = [...document.querySelectorAll('dialog button')];
+            const cancel = buttons.find((button) => button.textContent === 'Cancel export');
+            if (!cancel) return;
+            observer.disconnect();
+            cancel.click();
+            window.hasCanceled = true;
+        }).observe(document, { subtree: true, childList: true, characterData: true })",
+    );
     page.find("button", "Save GIF").click();
-    page.find("button", "Cancel export").click();
+    page.wait_until("the cancellation", "return window.hasCanceled");
+    page.wait_until_gone("button", "Cancel export");
     page.set_range([1, 1]);
     save_gif(&page);
     assert_eq!(

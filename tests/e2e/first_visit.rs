@@ -104,7 +104,7 @@ fn examples_of_every_protocol_open() {
         sample(1, examples_of(CatalogExample::COMPARISON)).map(|it| format!("vs/{}", it.id));
     for example in protocol_examples.chain(comparisons) {
         let url = format!("#/lab?preset={example}");
-        page.evaluate_with("location.hash = arguments[0]", vec![json!(url)]);
+        page.go_to(&url);
         page.wait_for(&example, |state| {
             state["nodes"].as_array().is_some_and(|nodes| !nodes.is_empty())
         });

@@ -3,7 +3,16 @@
 use serde_json::{Value, json};
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    an_action_in_the_past_says_what_it_sets_aside,
+    rejected_size_leaves_the_run_alone,
+    a_new_run_shows_that_it_replays_actions_and_keeps_playing,
+    a_message_can_be_dropped_while_none_is_in_flight,
+    inspector_links_back_and_panels_open_at_the_top,
+}
 
 fn wait_for_nodes(page: &Page, count: usize) -> Value {
     page.wait_for("the run", |state| state["nodes"].as_array().map(Vec::len) == Some(count))
@@ -53,9 +62,9 @@ fn back_restores_branches_and_undo_history_but_a_link_does_not() {
     page.wait_for("one branch", |state| state["branches"] == json!(1));
 }
 
-#[test]
-fn an_action_in_the_past_says_what_it_sets_aside() {
-    let page = open(IDLE_CLUSTER);
+fn an_action_in_the_past_says_what_it_sets_aside(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
+    page.keep_undo_hints();
     page.evaluate("return quorate.seek(1500).then(() => quorate.act('crash A'))");
     page.evaluate("return quorate.seek(1400)");
     page.click_node_menu_item("C", "Crash");
@@ -65,9 +74,8 @@ fn an_action_in_the_past_says_what_it_sets_aside() {
     page.wait_until("no hint", "return !document.querySelector('.undo-hint')");
 }
 
-#[test]
-fn rejected_size_leaves_the_run_alone() {
-    let page = open("raft n1\n500 end");
+fn rejected_size_leaves_the_run_alone(shared: &mut SharedPage) {
+    let page = shared.open_run("raft n1\n500 end");
     let before = page.state();
     page.find("button", "Restart with one node fewer").click();
     page.wait_for_text("Settings not applied.");
@@ -80,9 +88,8 @@ fn rejected_size_leaves_the_run_alone() {
     assert_eq!(page.state(), before);
 }
 
-#[test]
-fn a_new_run_shows_that_it_replays_actions_and_keeps_playing() {
-    let page = open(IDLE_CLUSTER);
+fn a_new_run_shows_that_it_replays_actions_and_keeps_playing(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Crash leader").click();
     page.find("button", "Play").click();
     page.tab("Settings");
@@ -119,17 +126,15 @@ fn drawer_remembers_whether_it_is_open() {
     }
 }
 
-#[test]
-fn a_message_can_be_dropped_while_none_is_in_flight() {
-    let page = open(IDLE_CLUSTER);
+fn a_message_can_be_dropped_while_none_is_in_flight(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.more("Drop or delay a message…");
     page.find_by_prefix("button", "Drop: ").click();
     page.wait_for("the drop", |_| page.script().contains(" drop "));
 }
 
-#[test]
-fn inspector_links_back_and_panels_open_at_the_top() {
-    let page = open(FIVE_NODES);
+fn inspector_links_back_and_panels_open_at_the_top(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.tab("Properties");
     page.select(".bugs input");
     page.evaluate("document.querySelector('#panel').scrollTop = 500");
@@ -155,8 +160,9 @@ const OBSTRUCTED_CONTROLS: &str = "
 
 #[test]
 fn controls_fit_at_every_width() {
+    let mut shared = SharedPage::default();
     for script in ["raft Br10\n900 end", "two-phase-commit\n900 end", "raft\nvs zab\n900 end"] {
-        let page = PageBuilder::new(&run_fragment(script)).open();
+        let page = shared.open(PageBuilder::new(&run_fragment(script)));
         page.more("Jump to start");
         page.more("Crash all nodes");
         page.find("button", "Undo");

@@ -6,6 +6,12 @@ use serde_json::json;
 use crate::lessons::lesson;
 use crate::page::{Page, PageBuilder};
 use crate::preferences::OVERFLOWING_ELEMENTS;
+use crate::shared_page::{SharedPage, tests_in_one_page};
+
+tests_in_one_page! {
+    bug_demo_links_back_to_lesson,
+    incident_plays_and_links_to_next,
+}
 
 /// Advances to the last step of the open lesson. The lesson must not contain questions.
 pub(crate) fn advance_to_last_step(page: &Page) {
@@ -72,9 +78,8 @@ fn bug_demo_links_back_to_rule() {
     page.wait_until("the rule", "return document.activeElement.id === 'rule-basic-paxos-p3'");
 }
 
-#[test]
-fn bug_demo_links_back_to_lesson() {
-    let page = PageBuilder::new("#/lab?preset=raft/figure-8&stop=2").reduced_motion().open();
+fn bug_demo_links_back_to_lesson(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/figure-8&stop=2").reduced_motion());
     let step = page.select(".story-strip.is-step h2").text();
     page.find("button", "Explore freely").click();
     page.tab("Properties");
@@ -89,16 +94,15 @@ fn bug_demo_links_back_to_lesson() {
     page.wait_for_step("raft/figure-8", last);
     page.find("button", "Continue").click();
     page.select(".story-next button").click();
-    advance_to_last_step(&page);
+    advance_to_last_step(page);
     page.find("link", "Back to previous view").click();
     page.wait_for_step("raft/figure-8", last);
     page.find("button", "Continue").click();
     page.find("link", "Raft overview");
 }
 
-#[test]
-fn incident_plays_and_links_to_next() {
-    let page = PageBuilder::new("#/gallery").reduced_motion().open();
+fn incident_plays_and_links_to_next(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/gallery").reduced_motion());
     page.find("link", "Bugs").click();
     let row = page.find_by_prefix("link", "A write is lost after a client read it");
     page.assert_accessible();
@@ -126,7 +130,7 @@ fn every_tab_opens_and_highlights_its_section() {
     for section in quorate_catalog::SITE_SECTIONS {
         // The editor fills the window, so it has no tabs.
         for href in section.tabs.iter().map(|tab| tab.page.href()).filter(|it| *it != "#/editor") {
-            page.evaluate_with("location.hash = arguments[0]", vec![json!(href)]);
+            page.go_to(href);
             page.select(&format!(".section-tabs [aria-current][href='{href}']"));
             let link = page.select(".site-links [aria-current]");
             assert_eq!(link.text(), section.label.as_str(English));

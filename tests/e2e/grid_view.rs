@@ -1,14 +1,23 @@
 //! Tests for the grid view with 10,000 nodes.
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::run_fragment;
+
+tests_in_one_page! {
+    click_inspects_node,
+    grid_can_be_partitioned_and_healed,
+    a_click_partitions_the_grid,
+    grid_supports_keyboard,
+    scripting_api_reports_incremental_changes,
+}
 
 /// A cluster of 10,000 nodes, 6% of which have received the update.
 const LARGE_CLUSTER: &str = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5\n1500 end";
 
 /// Opens the grid view. Returns the page and the coordinates of the grid's center.
-fn open() -> (Page, (f64, f64)) {
-    let page = PageBuilder::new(&run_fragment(LARGE_CLUSTER)).open();
+fn open(shared: &mut SharedPage) -> (&Page, (f64, f64)) {
+    let page = shared.open(PageBuilder::new(&run_fragment(LARGE_CLUSTER)));
     page.find("toolbar", "Grid view");
     page.wait_until_settled();
     let center = "const wave = document.querySelector('.grid-overlay ellipse');
@@ -21,9 +30,8 @@ fn open() -> (Page, (f64, f64)) {
     (page, center.expect("the wavefront should be drawn"))
 }
 
-#[test]
-fn click_inspects_node() {
-    let (page, (x, y)) = open();
+fn click_inspects_node(shared: &mut SharedPage) {
+    let (page, (x, y)) = open(shared);
     page.wait_for_panel_text("10000 nodes");
     // The first node to receive the update is at the center.
     page.drag(&[(x + 2.0, y + 2.0)], 0);
@@ -32,9 +40,8 @@ fn click_inspects_node() {
     page.assert_accessible();
 }
 
-#[test]
-fn grid_can_be_partitioned_and_healed() {
-    let (page, (x, y)) = open();
+fn grid_can_be_partitioned_and_healed(shared: &mut SharedPage) {
+    let (page, (x, y)) = open(shared);
     page.find("button", "Partition").click();
     page.drag(&[(x, y - 160.0), (x, y), (x, y + 160.0)], 0);
     page.wait_for_action("cut A_F227-G227_M454");
@@ -43,17 +50,15 @@ fn grid_can_be_partitioned_and_healed() {
     page.wait_for_action("heal");
 }
 
-#[test]
-fn a_click_partitions_the_grid() {
-    let (page, center) = open();
+fn a_click_partitions_the_grid(shared: &mut SharedPage) {
+    let (page, center) = open(shared);
     page.find("button", "Partition").click();
     page.drag(&[center, center], 0);
     page.find("button", "Heal all links");
 }
 
-#[test]
-fn grid_supports_keyboard() {
-    let (page, _) = open();
+fn grid_supports_keyboard(shared: &mut SharedPage) {
+    let (page, _) = open(shared);
     page.tab_to("Grid view", false);
     page.key(Key::Right);
     page.wait_for_panel_text("Propagation path");
@@ -71,9 +76,8 @@ fn grid_supports_keyboard() {
     page.wait_for_action("cut A_F227-G227_M454");
 }
 
-#[test]
-fn scripting_api_reports_incremental_changes() {
-    let (page, _) = open();
+fn scripting_api_reports_incremental_changes(shared: &mut SharedPage) {
+    let (page, _) = open(shared);
     let script = "const known = new Map();
         const follow = () => quorate.changes().nodes.map((it) => known.set(it.id, it)).length;
         const isSame = (it) => JSON.stringify(it) === JSON.stringify(known.get(it.id));

@@ -3,6 +3,8 @@
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::SharedPage;
+use crate::tiers::sample;
 
 const CRASHED_LEADER: &str = "#/lab?s=1.raft.n5.x7.w0~2000.crash.L~2000.end&speed=guided-2";
 
@@ -23,7 +25,7 @@ fn a_press_holds_playback_and_selects_a_nearby_message() {
     let assert_held = || {
         page.flush_layout();
         let time = page.state()["time"].clone();
-        page.flush_layout();
+        page.play_frames(3);
         assert_eq!(page.state()["time"], time);
         time.as_f64()
     };
@@ -106,7 +108,9 @@ fn a_warning_is_visible_beside_the_latest_sentence_on_small_screens() {
 #[test]
 fn skipping_through_the_partition_experiment_shows_each_result() {
     let run = "#/lab?s=1.raft.n5.c2.x7.w0~10.fire.A.election~300.cut.AB-CDE~300.end&play=0";
-    for (query, width, height) in [("", 1280, 800), ("?embed=1", 688, 480), ("", 390, 844)] {
+    for (query, width, height) in
+        sample(2, [("", 390, 844), ("?embed=1", 688, 480), ("", 1280, 800)])
+    {
         let page = PageBuilder::new(&format!("{query}{run}")).size(width, height).open();
         let skip_to = |result: &str| {
             let skip = page.find("button", "Skip to outcome");
@@ -164,7 +168,7 @@ fn the_partition_tool_holds_the_automatic_write_and_escape_releases_it() {
     page.wait_for_text("Skipped the start-up");
     page.flush_effects();
     let time = page.state()["time"].clone();
-    page.flush_layout();
+    page.play_frames(3);
     assert_eq!(page.state()["time"], time);
     page.key(Key::Escape);
     page.wait_for_text("X sends SET x 5");
@@ -172,8 +176,9 @@ fn the_partition_tool_holds_the_automatic_write_and_escape_releases_it() {
 
 #[test]
 fn the_form_offers_a_read_only_if_it_gets_a_value() {
+    let mut shared = SharedPage::default();
     for (protocol, has_reads) in [("raft", true), ("totem", true), ("rumor", false)] {
-        let page = PageBuilder::new(&format!("#/lab?s=1.{protocol}.w0~500.end")).open();
+        let page = shared.open(PageBuilder::new(&format!("#/lab?s=1.{protocol}.w0~500.end")));
         page.find("button", "Custom request").click();
         let operations = page.find("combobox", "Operation").text();
         assert_eq!(operations.contains("GET"), has_reads, "{protocol}: {operations}");

@@ -9,12 +9,18 @@ use crate::editor::{paste, wait_for_code};
 use crate::page::{Page, PageBuilder};
 use crate::tiers::sample;
 
-/// Reports three cores, and counts the running workers in `workers`.
+/// Reports three cores, and counts the running workers in `workers`. While `stallsThorough` is set,
+/// they get no work during the thorough test, which therefore cannot end before it is stopped.
 const COUNT_WORKERS: &str = "
     Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
     window.workers = 0;
+    window.stallsThorough = true;
     window.Worker = class extends Worker {
         constructor(...options) { super(...options); workers += 1; }
+        postMessage(...message) {
+            const progress = document.querySelector('.step-progress')?.textContent ?? '';
+            if (!stallsThorough || !progress.includes('Thorough')) super.postMessage(...message);
+        }
         terminate() { super.terminate(); workers -= 1; }
     };";
 const IS_COMPLETED: &str = "return !!document.querySelector('[aria-current].is-completed')";
@@ -186,6 +192,7 @@ fn step_is_complete_only_after_the_thorough_test() {
     page.wait_until("the workers to end", "return workers === 0");
     assert_eq!(page.evaluate(IS_COMPLETED), false);
 
+    page.evaluate("stallsThorough = false");
     page.find("button", "Test thoroughly").click();
     wait_for_tests(&page, "Thorough");
     page.wait_for_text("The thorough test passed. This was the last step.");
@@ -248,7 +255,7 @@ fn next_step_does_not_give_away_an_unsolved_graded_step() {
     page.find("button", "Open lab");
     go_to(&page, second);
 
-    assignments::go_to(&page, &link_to(definition));
+    page.go_to(&link_to(definition));
     page.find("button", "Open lab").click();
     page.select(".guide-navigation a:last-child").click();
     page.wait_for_text("Step 1 is in a graded assignment");

@@ -4,6 +4,7 @@ use quorate_scenario::compressed;
 
 use crate::custom_protocols::link_to;
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::SharedPage;
 use crate::simulator::{IDLE_CLUSTER, open};
 
 fn open_help() -> Page {
@@ -38,6 +39,7 @@ fn reference_page_opens_from_the_contents() {
 
 #[test]
 fn a_problem_report_has_the_version_and_an_anonymous_link_that_fits() {
+    let mut shared = SharedPage::default();
     let enable = "window.open = (url) => { window.opened = new URL(url, location) };
         addEventListener('DOMContentLoaded', () => document.head
             .insertAdjacentHTML('beforeend', '<meta name=new-issue-url content=/issues/new>'));";
@@ -56,7 +58,7 @@ fn a_problem_report_has_the_version_and_an_anonymous_link_that_fits() {
         (&link_to("// Lovelace\nfn on_start() {}"), "it contains your code"),
         ("#/gallery/search?q=Lovelace", "/quorate/#/gallery/search"),
     ] {
-        let page = PageBuilder::new(fragment).phone().with_script(enable).open();
+        let page = shared.open(PageBuilder::new(fragment).phone().with_script(enable));
         if fragment.starts_with("#/lab") {
             page.state();
         }

@@ -7,11 +7,25 @@ use serde_json::json;
 
 use crate::gallery::advance_to_last_step;
 use crate::page::Page;
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open};
 
-#[test]
-fn inspector_shows_role_term_and_log() {
-    let page = open(FIVE_NODES);
+tests_in_one_page! {
+    inspector_shows_role_term_and_log,
+    log_view_aligns_conflicting_entries,
+    crashed_node_shows_disk_contents,
+    message_shows_fields_and_cause,
+    event_log_cites_rule_and_source,
+    event_shows_cause_and_seeks,
+    narration_links_to_its_event,
+    properties_show_status_and_source,
+    halt_is_shown_as_a_violation_with_its_reason,
+    enabled_bug_is_indicated,
+    cluster_overview_is_shown,
+}
+
+fn inspector_shows_role_term_and_log(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.find_by_prefix("button", "Node B,").click();
     page.find("heading", "B");
     page.find("heading", "Log");
@@ -28,25 +42,22 @@ fn inspector_shows_role_term_and_log() {
 const DIVERGENT_LOGS: &str = "raft n3 c1 x1 w0 d5-6 k1\n0 init A 1-1-4-4_t7\n0 init B 1-1-4_t7\n\
     0 init C 1-1-2-3-3_t7\n60 fire A election\n76 end";
 
-#[test]
-fn log_view_aligns_conflicting_entries() {
-    let page = open(DIVERGENT_LOGS);
-    let terms = crate::manual_delivery::log_terms(&page);
+fn log_view_aligns_conflicting_entries(shared: &mut SharedPage) {
+    let page = shared.open_run(DIVERGENT_LOGS);
+    let terms = crate::manual_delivery::log_terms(page);
     assert_eq!(terms, serde_json::json!(["11448", "114", "11233"]));
 }
 
-#[test]
-fn crashed_node_shows_disk_contents() {
-    let page = open(FIVE_NODES);
+fn crashed_node_shows_disk_contents(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.click_node_menu_item("B", "Crash");
     page.find_by_prefix("button", "Node B, crashed").click();
     page.wait_for_panel_text("Only its durable state remains.");
     page.wait_for_panel_text("SET y 7");
 }
 
-#[test]
-fn message_shows_fields_and_cause() {
-    let page = open(FIVE_NODES);
+fn message_shows_fields_and_cause(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.tab("Messages");
     page.select(".message-name").click();
     for text in ["Fields", "sent", "arrives", "Cause"] {
@@ -57,9 +68,8 @@ fn message_shows_fields_and_cause() {
     page.find("button", "Go to event");
 }
 
-#[test]
-fn event_log_cites_rule_and_source() {
-    let page = open(FIVE_NODES);
+fn event_log_cites_rule_and_source(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.tab("Event log");
     page.wait_for_panel_text("B wins a majority of the votes");
     page.wait_for_panel_text("Raft §5.2");
@@ -69,9 +79,8 @@ fn event_log_cites_rule_and_source() {
     assert!(log.text().contains("AppendEntries 4"), "{}", log.text());
 }
 
-#[test]
-fn event_shows_cause_and_seeks() {
-    let page = open(FIVE_NODES);
+fn event_shows_cause_and_seeks(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     let before = page.state();
     page.tab("Event log");
     page.wait_for_panel_text("B wins a majority of the votes");
@@ -87,17 +96,15 @@ fn event_shows_cause_and_seeks() {
     assert_eq!(page.node_field("B", "role"), json!("leader"));
 }
 
-#[test]
-fn narration_links_to_its_event() {
-    let page = open("raft n5 c0\n100 fire B election\n100 end");
+fn narration_links_to_its_event(shared: &mut SharedPage) {
+    let page = shared.open_run("raft n5 c0\n100 fire B election\n100 end");
     page.select(".narration button").click();
     page.select(".algorithm-status button").click();
     page.find("heading", "Rules applied");
 }
 
-#[test]
-fn properties_show_status_and_source() {
-    let page = open(FIVE_NODES);
+fn properties_show_status_and_source(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.tab("Properties");
     assert!(page.select("#tab-check .is-safe").text().ends_with(" hold"));
     for text in
@@ -107,17 +114,15 @@ fn properties_show_status_and_source() {
     }
 }
 
-#[test]
-fn halt_is_shown_as_a_violation_with_its_reason() {
-    let page =
-        open("basic-paxos n3 c1 w0\n0 init A t281474976710654\n0 cut A-BC\n10 X A S1\n2s end");
+fn halt_is_shown_as_a_violation_with_its_reason(shared: &mut SharedPage) {
+    let page = shared
+        .open_run("basic-paxos n3 c1 w0\n0 init A t281474976710654\n0 cut A-BC\n10 X A S1\n2s end");
     page.select("#tab-check .is-broken").click();
     page.wait_for_panel_text("A halted: Proposal numbers are exhausted");
 }
 
-#[test]
-fn enabled_bug_is_indicated() {
-    let page = open(IDLE_CLUSTER);
+fn enabled_bug_is_indicated(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab("Properties");
     page.select(".bugs input");
     assert!(!page.select("body").text().contains("Bug enabled"));
@@ -184,9 +189,8 @@ fn bug_demo_passes_with_bug_disabled() {
     );
 }
 
-#[test]
-fn cluster_overview_is_shown() {
-    let page = open(FIVE_NODES);
+fn cluster_overview_is_shown(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.more("Cluster overview");
     page.find_by_prefix("heading", "Cluster");
     for text in ["node", "role", "state", "next timer"] {

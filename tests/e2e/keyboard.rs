@@ -3,7 +3,15 @@
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    keyboard_creates_partition,
+    keyboard_sends_request,
+    escape_closes_menus_and_restores_focus,
+    arrow_keys_switch_tabs,
+}
 
 #[test]
 fn tab_order_covers_page_without_trap() {
@@ -112,10 +120,9 @@ fn keyboard_cuts_link() {
     page.wait_for_action("heal A-B");
 }
 
-#[test]
-fn keyboard_creates_partition() {
-    let page = open(IDLE_CLUSTER);
-    focus_cluster_view(&page);
+fn keyboard_creates_partition(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
+    focus_cluster_view(page);
     page.key(Key::Right);
     page.press("m");
     page.key(Key::Right);
@@ -141,9 +148,8 @@ fn keyboard_drops_message() {
     page.wait_for("the drop", |_| page.script().contains(" drop "));
 }
 
-#[test]
-fn keyboard_sends_request() {
-    let page = open(IDLE_CLUSTER);
+fn keyboard_sends_request(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab_to("Custom request", false);
     page.key(Key::Enter);
     page.find("dialog", "Send a request");
@@ -188,9 +194,8 @@ fn shortcuts_control_playback() {
     page.wait_until_gone("dialog", "Help");
 }
 
-#[test]
-fn escape_closes_menus_and_restores_focus() {
-    let page = open(IDLE_CLUSTER);
+fn escape_closes_menus_and_restores_focus(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     for (opener, role, name) in [
         ("Raft", "menu", "Protocol"),
         ("Setup", "dialog", "Setup"),
@@ -209,9 +214,8 @@ fn escape_closes_menus_and_restores_focus() {
     }
 }
 
-#[test]
-fn arrow_keys_switch_tabs() {
-    let page = open(FIVE_NODES);
+fn arrow_keys_switch_tabs(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.tab_to("State", false);
     let tabs = [
         ("Algorithm", "On AppendEntries"),

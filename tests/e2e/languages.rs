@@ -41,7 +41,7 @@ fn a_slow_catalog_does_not_show_english_first() {
         let delay = delay_fetch(&format!("_{chunk}.zh-CN.wasm"));
         let page = PageBuilder::new(RUN).chinese().with_script(&delay).open();
         page.wait_until("the main module", "return requested.includes('simulator')");
-        page.pause(std::time::Duration::from_millis(500));
+        page.outwait_timers(500);
         let text = page.evaluate("return document.body.innerText").to_string();
         assert!(!["Loading", "leader", "Help"].iter().any(|it| text.contains(it)), "{text}");
         page.evaluate("release()");

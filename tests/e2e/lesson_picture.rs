@@ -9,6 +9,15 @@ use serde_json::json;
 use crate::font::wait_for_font;
 use crate::lessons::lesson;
 use crate::page::{Key, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
+
+tests_in_one_page! {
+    a_phone_shows_the_cluster_above_a_diagram,
+    a_phone_switches_between_the_runs_of_a_comparison,
+    both_views_of_a_lesson_have_menus,
+    further_explanation_opens_on_request,
+    a_users_lesson_gets_the_default_panels,
+}
 
 /// Returns the URL of the catalog's first matching step, and the step.
 fn find_step(matches: fn(&LessonStep) -> bool) -> (String, &'static LessonStep) {
@@ -41,9 +50,8 @@ fn phrases_and_elements_share_their_numbers() {
     page.audit_in_full_tier();
 }
 
-#[test]
-fn a_phone_shows_the_cluster_above_a_diagram() {
-    let page = PageBuilder::new("#/lab?preset=raft/election&stop=1").size(390, 844).open();
+fn a_phone_shows_the_cluster_above_a_diagram(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/election&stop=1").size(390, 844));
     let cluster = page.select(".story-cluster:not([hidden]):has([data-mark='2'])");
     let (_, table_top, ..) = page.select("#lesson-view [data-mark='1']").rectangle();
     let (_, top, _, height) = cluster.rectangle();
@@ -57,9 +65,8 @@ fn a_phone_shows_the_cluster_above_a_diagram() {
     page.wait_until("both panels", "return !document.querySelector('.story-tabs')");
 }
 
-#[test]
-fn a_phone_switches_between_the_runs_of_a_comparison() {
-    let page = PageBuilder::new("#/lab?preset=vs/raft-zab&stop=4").phone().open();
+fn a_phone_switches_between_the_runs_of_a_comparison(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=vs/raft-zab&stop=4").phone());
     let shown = "return [...document.querySelectorAll('.stages > .lab-stage')]
         .filter((it) => it.checkVisibility({ visibilityProperty: true }))
         .map((it) => it.ariaLabel).join()";
@@ -139,9 +146,8 @@ fn the_main_panel_keeps_its_place_during_the_motion() {
     assert_eq!(page.evaluate("return [...places].slice(1)"), json!([]));
 }
 
-#[test]
-fn both_views_of_a_lesson_have_menus() {
-    let page = PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=3").open();
+fn both_views_of_a_lesson_have_menus(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=3"));
     page.wait_until_settled();
     page.select("#lesson-node-C").click();
     page.menu_item("Crash").click();
@@ -174,10 +180,9 @@ fn replay_says_what_to_watch_and_returns_to_the_step() {
     assert_eq!(page.state()["digest"], digest);
 }
 
-#[test]
-fn further_explanation_opens_on_request() {
+fn further_explanation_opens_on_request(shared: &mut SharedPage) {
     let (url, step) = find_step(|step| !step.details.is_empty());
-    let page = PageBuilder::new(&url).open();
+    let page = shared.open(PageBuilder::new(&url));
     page.find("button", "Explain more").click();
     let shown = page.select(".story-explanation").text();
     assert_eq!(Some(shown.as_str()), step.details.optional(English));
@@ -185,9 +190,8 @@ fn further_explanation_opens_on_request() {
     page.wait_for_strip(step.text.as_str(English));
 }
 
-#[test]
-fn a_users_lesson_gets_the_default_panels() {
-    let page = PageBuilder::new("#/lab?s=1.raft.n3.x1~600.say.Look&stop=1").open();
+fn a_users_lesson_gets_the_default_panels(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?s=1.raft.n3.x1~600.say.Look&stop=1"));
     page.wait_for_strip("Look");
     page.select("#lesson-view [data-element^='logs/']");
     page.select(".story-cluster:not([hidden]) .node");

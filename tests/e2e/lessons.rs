@@ -7,8 +7,18 @@ use quorate_lesson::{LessonContent, LessonPrompt};
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 use crate::tiers::sample;
+
+tests_in_one_page! {
+    the_cluster_reacts_to_the_fault_that_the_tour_invites,
+    wrong_answer_appears_with_its_question_and_explanation,
+    a_link_to_a_step_shows_no_answer_to_a_question_that_was_not_asked,
+    completing_task_advances_lesson,
+    wrong_action_can_be_undone,
+    the_editor_keeps_a_question_across_types_and_undoes_a_deletion,
+}
 
 pub(crate) fn lesson(name: &str) -> &'static LessonContent {
     quorate_catalog::example(name).expect("the lesson should exist").lesson()
@@ -19,6 +29,7 @@ impl Page {
     pub(crate) fn start_lesson(&self, name: &str) {
         self.wait_for_strip(lesson(name).summary.as_str(English));
         self.wait_until_settled();
+        self.play_frames(2);
         assert_eq!(self.state()["time"].as_f64(), Some(0.0), "the opening should wait");
         self.find("button", "Continue").click();
         self.wait_for_step(name, 1);
@@ -79,9 +90,8 @@ fn space_bar_leads_through_the_tour_to_the_next_lesson() {
     }
 }
 
-#[test]
-fn the_cluster_reacts_to_the_fault_that_the_tour_invites() {
-    let page = PageBuilder::new("#/lab?preset=raft/tour&stop=8").open();
+fn the_cluster_reacts_to_the_fault_that_the_tour_invites(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/tour&stop=8"));
     page.wait_for_text("select a server to crash it");
     page.wait_until_settled();
     page.find_by_prefix("button", "Node A,").click();
@@ -96,9 +106,8 @@ fn the_cluster_reacts_to_the_fault_that_the_tour_invites() {
     assert_eq!(page.state()["nodes"][0]["status"], "up");
 }
 
-#[test]
-fn wrong_answer_appears_with_its_question_and_explanation() {
-    let page = PageBuilder::new("#/lab?preset=raft/election").open();
+fn wrong_answer_appears_with_its_question_and_explanation(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/election"));
     page.start_lesson("raft/election");
     page.key(Key::PageDown);
     page.wait_for_step("raft/election", 2);
@@ -124,16 +133,14 @@ fn wrong_answer_appears_with_its_question_and_explanation() {
     assert_eq!(outcome, format!("{question} Incorrect: {chosen} {explanation} Answer: {answer}"));
 }
 
-#[test]
-fn a_link_to_a_step_shows_no_answer_to_a_question_that_was_not_asked() {
-    let page = PageBuilder::new("#/lab?preset=raft/election&stop=3").open();
+fn a_link_to_a_step_shows_no_answer_to_a_question_that_was_not_asked(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/election&stop=3"));
     page.wait_for_step("raft/election", 3);
     assert_eq!(page.evaluate("return document.querySelector('.story-outcome')"), json!(null));
 }
 
-#[test]
-fn completing_task_advances_lesson() {
-    let page = PageBuilder::new("#/lab?preset=raft/re-election").open();
+fn completing_task_advances_lesson(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/re-election"));
     page.start_lesson("raft/re-election");
     page.find("button", "Continue").click();
     page.wait_for_prompt("raft/re-election", 2);
@@ -144,9 +151,8 @@ fn completing_task_advances_lesson() {
     page.wait_for_step("raft/re-election", 2);
 }
 
-#[test]
-fn wrong_action_can_be_undone() {
-    let page = PageBuilder::new("#/lab?preset=raft/partition").reduced_motion().open();
+fn wrong_action_can_be_undone(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/partition").reduced_motion());
     page.find("heading", "Network partition and split brain");
     page.find("button", "Continue").click();
     page.wait_for_step("raft/partition", 1);
@@ -196,7 +202,7 @@ fn authored_lesson_is_stored_in_link() {
     page.more("Add a step here");
     page.find("textbox", "Text").press("B leads: 100 % sure, #1 & \"first\".");
     page.audit_in_full_tier();
-    page.wait_until("the URL to update", "return location.hash.includes('.say.')");
+    page.wait_until("the URL to update", "return /[.]say[.].*first_22_2e/.test(location.hash)");
     let lesson_url = page.url();
     page.reload();
     page.wait_for_strip("B leads: 100 % sure, #1 & \"first\".");
@@ -270,9 +276,8 @@ fn teachers_lesson_shows_its_introduction_at_step_1_and_its_files_warnings() {
     page.wait_for_text("line 3, column 13");
 }
 
-#[test]
-fn the_editor_keeps_a_question_across_types_and_undoes_a_deletion() {
-    let page = PageBuilder::new("#/lab?s=1.raft.n3.c1.x1.w0~400.crash.A~500.end").open();
+fn the_editor_keeps_a_question_across_types_and_undoes_a_deletion(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?s=1.raft.n3.c1.x1.w0~400.crash.A~500.end"));
     page.more("Add a step here");
     page.find("button", "Question").click();
     page.find("textbox", "Question").press("Who leads?");

@@ -201,7 +201,7 @@ fn paused_clock_matches_state() {
     let page = PageBuilder::new(&format!("{}&speed=10", run_fragment(IDLE_CLUSTER))).open();
     for _ in 0..4 {
         page.find("button", "Play").click();
-        page.pause(std::time::Duration::from_millis(150));
+        page.play_frames(2);
         page.find("button", "Pause").click();
         page.find("button", "Play");
         let time = page.state()["time"].as_f64().expect("time should be a number").floor();

@@ -3,7 +3,19 @@
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{IDLE_CLUSTER, run_fragment};
+
+tests_in_one_page! {
+    unknown_protocol_is_rejected,
+    unknown_version_is_rejected,
+    truncated_link_is_rejected,
+    oversized_link_is_rejected,
+    excessive_node_count_is_rejected,
+    time_overflow_is_rejected,
+    invalid_utf8_is_rejected,
+    unknown_action_is_rejected,
+}
 
 /// Waits for a notice and returns its text.
 fn notice_text(page: &Page) -> String {
@@ -16,18 +28,18 @@ fn notice_text(page: &Page) -> String {
 }
 
 /// Asserts that an invalid link shows an error and leaves the page usable.
-fn assert_rejected(link: &str, expected_parts: &[&str]) {
-    let page = PageBuilder::new("#/lab").reduced_motion().open();
+fn assert_rejected(shared: &mut SharedPage, link: &str, expected_parts: &[&str]) {
+    let page = shared.open(PageBuilder::new("#/lab").reduced_motion());
     page.state();
     page.evaluate_with("location.hash = arguments[0]", vec![json!(format!("#/lab?s={link}"))]);
     let link_prefix = &link[..link.len().min(60)];
-    let notice = notice_text(&page);
+    let notice = notice_text(page);
     for part in expected_parts {
         assert!(notice.contains(part), "{link_prefix}: {part:?} is not in {notice:?}");
     }
     // The longest expected error message is the one that lists the protocols.
     assert!(notice.chars().count() < 400, "{link_prefix}: error message is too long: {notice}");
-    assert_usable(&page);
+    assert_usable(page);
 }
 
 fn assert_usable(page: &Page) {
@@ -41,46 +53,38 @@ fn assert_usable(page: &Page) {
 
 const FITS_VIEWPORT: &str = "return document.documentElement.scrollWidth <= innerWidth";
 
-#[test]
-fn unknown_protocol_is_rejected() {
-    assert_rejected("1.nosuch.n5~400.end", &["character 3", "nosuch"]);
+fn unknown_protocol_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "1.nosuch.n5~400.end", &["character 3", "nosuch"]);
 }
 
-#[test]
-fn unknown_version_is_rejected() {
-    assert_rejected("7.raft.n5", &["character 1", "7"]);
+fn unknown_version_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "7.raft.n5", &["character 1", "7"]);
 }
 
-#[test]
-fn truncated_link_is_rejected() {
-    assert_rejected("1.raft.n5~400.cut.AB-", &["character 19", "nodes"]);
-    assert_rejected("1.raft.n5~400.X", &["character"]);
+fn truncated_link_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "1.raft.n5~400.cut.AB-", &["character 19", "nodes"]);
+    assert_rejected(shared, "1.raft.n5~400.X", &["character"]);
 }
 
-#[test]
-fn oversized_link_is_rejected() {
-    assert_rejected(&format!("1.raft.n5{}", "~400.crash.A".repeat(8_500)), &["8000"]);
+fn oversized_link_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, &format!("1.raft.n5{}", "~400.crash.A".repeat(8_500)), &["8000"]);
 }
 
-#[test]
-fn excessive_node_count_is_rejected() {
-    assert_rejected("1.raft.n1000000000", &["character 8", "64"]);
+fn excessive_node_count_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "1.raft.n1000000000", &["character 8", "64"]);
 }
 
-#[test]
-fn time_overflow_is_rejected() {
+fn time_overflow_is_rejected(shared: &mut SharedPage) {
     let time = format!("1{}", "0".repeat(30));
-    assert_rejected(&format!("1.raft.n5~{time}.crash.A"), &["character 11"]);
+    assert_rejected(shared, &format!("1.raft.n5~{time}.crash.A"), &["character 11"]);
 }
 
-#[test]
-fn invalid_utf8_is_rejected() {
-    assert_rejected("1.raft.n5~400.crash.%ff%fe", &["UTF-8", "%ff"]);
+fn invalid_utf8_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "1.raft.n5~400.crash.%ff%fe", &["UTF-8", "%ff"]);
 }
 
-#[test]
-fn unknown_action_is_rejected() {
-    assert_rejected("1.raft.n5~400.explode.A", &["character 15", "explode"]);
+fn unknown_action_is_rejected(shared: &mut SharedPage) {
+    assert_rejected(shared, "1.raft.n5~400.explode.A", &["character 15", "explode"]);
 }
 
 #[test]

@@ -52,8 +52,10 @@ fn the_first_chapter_is_fetched_before_anything_that_is_not_shown() {
     for (url, shown) in [("", "raft"), ("#/learn", "lists")] {
         let files = format!("simulator diagrams {shown}");
         let page = PageBuilder::new(url).with_script(&allow_only(&files)).open();
-        page.wait_until("the interpreter", "return requested.includes('interpreter')");
-        page.pause(std::time::Duration::from_millis(500));
+        for file in ["interpreter", "learn_one-server"] {
+            page.wait_until(file, &format!("return requested.includes('{file}')"));
+        }
+        page.outwait_timers(500);
         let others = format!("[...new Set(requested)].filter((it) => !'{files}'.includes(it))");
         let others = page.evaluate(&format!("return {others}.sort()"));
         assert_eq!(others, json!(["interpreter", "learn_one-server"]), "{url}");
@@ -138,7 +140,10 @@ fn lesson_strip_loads_without_layout_shift() {
 fn simulator_resumes_from_preview() {
     let url = "?play=1&speed=1#/lab?s=1.raft.n2.c0.x1.d1-200.Br2~300.crash.B~300.start.B~301.end";
     let page = PageBuilder::new(url).with_script(&delay_fetch("_simulator.wasm")).open();
-    page.wait_until("B's vote", "return /Vote granted/.test(document.body.textContent)");
+    // A wait would not play the run, because the page is still loading.
+    let play =
+        "return playFrames(1, 10).then(() => /Vote granted/.test(document.body.textContent))";
+    page.poll_until("B's vote", play);
     page.evaluate("release()");
     page.find("button", "Play");
     let time = page.state()["time"].as_f64().expect("time should be a number");

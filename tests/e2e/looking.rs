@@ -4,7 +4,7 @@
 use quorate_catalog::{ActivityKind, COURSE, Place, WEEKS};
 use serde_json::{Value, json};
 
-use crate::assignments::{go_to, restore, student_link};
+use crate::assignments::{restore, student_link};
 use crate::course::{leave, take_step};
 use crate::editor::{paste, wait_for_initial_code};
 use crate::exercises::url_fragment_in_field;
@@ -34,7 +34,7 @@ fn stored(page: &Page, key: &str) -> Value {
 
 fn open_last_step(page: &Page, name: &str) {
     let count = lesson(name).steps.len();
-    go_to(page, &format!("#/{name}?stop={count}"));
+    page.go_to(&format!("#/{name}?stop={count}"));
     page.wait_for_step(name, count);
 }
 
@@ -44,14 +44,14 @@ fn open_last_step(page: &Page, name: &str) {
 fn a_link_to_a_step_neither_ticks_its_chapter_nor_moves_continue() {
     let page = open("#/learn/replicas?stop=2");
     take_step(&page);
-    go_to(&page, "#/learn/terms?stop=2");
+    page.go_to("#/learn/terms?stop=2");
     page.wait_for_step("learn/terms", 2);
     open_last_step(&page, "learn/gossip");
     page.find("button", "Back").click();
     assert_eq!(leave(&page), "#/learn/replicas?stop=3");
     assert_eq!(stored(&page, "quorate-finished"), Value::Null);
 
-    go_to(&page, &format!("#/learn/gossip?stop={}", lesson("learn/gossip").steps.len() - 1));
+    page.go_to(&format!("#/learn/gossip?stop={}", lesson("learn/gossip").steps.len() - 1));
     take_step(&page);
     assert_eq!(stored(&page, "quorate-finished"), "learn/gossip");
 }
@@ -66,10 +66,10 @@ fn continue_goes_on_from_the_week_of_a_finished_chapter_and_is_backed_up() {
     let next = Place::find("learn/totem", Some(4), None).and_then(Place::next).expect("a lesson");
     assert_eq!(leave(&page), next.fragment());
 
-    go_to(&page, &format!("{}&stop=1", next.fragment()));
+    page.go_to(&format!("{}&stop=1", next.fragment()));
     take_step(&page);
     let place = leave(&page);
-    go_to(&page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     let (_, backup) = download(&page, "Export progress");
     drop(page);
 
@@ -89,7 +89,7 @@ fn the_week_and_the_chapters_links_tick_a_solved_exercise() {
     let name = exercise.expect("the week should have an exercise").name;
     let page = open("#/gallery/exercises");
     restore(&page, &format!("{name}\t1.raft\nexercise/two-leaders\t1.raft\n"));
-    go_to(&page, "#/learn/totem");
+    page.go_to("#/learn/totem");
     page.find("link", "completed Exercise");
     page.find("link", "Lab");
 
@@ -146,7 +146,7 @@ fn an_old_link_to_an_assigned_exercise_keeps_the_attempt_but_a_reset_clears_it()
     let attempt = answers();
     assert_ne!(attempt, blank);
 
-    go_to(&page, untouched.as_str().expect("a fragment"));
+    page.go_to(untouched.as_str().expect("a fragment"));
     page.select(".how-to-act");
     assert_eq!(answers(), attempt);
     page.find("button", "Reset exercise").click();

@@ -3,7 +3,7 @@
 //! | Tests | Build | Run by |
 //! |---|---|---|
 //! | In a `smoke` module: one for each page and interface | Development | `cargo xtask test` |
-//! | The others, as [`tiers`] and `long.txt` sample them | Production | `.ci/run` |
+//! | The others, as [`tiers`] samples them | Production | `.ci/run` |
 //! | Also all cases, all audits and the ignored tests | Both | `cargo xtask test --full` |
 //! | `benchmark_*`, `generator_*` and `soak` | Production | Their own commands |
 //!
@@ -13,6 +13,8 @@
 //! ```text
 //! cargo test --workspace --features quorate-tests/e2e --test e2e -- the_name_of_the_test
 //! ```
+//!
+//! Add `--ignored` to run one of the tests in a `tests_in_one_page!` alone.
 //!
 //! Each test describes a user interaction. Find elements by role and accessible name where
 //! possible, and wait for conditions instead of sleeping:
@@ -28,7 +30,8 @@
 //! }
 //! ```
 //!
-//! Each test gets its own tab, server and origin, so tests are isolated. The app is served from a
+//! Each page gets its own tab, server and origin, so tests are isolated unless they use a
+//! [`shared_page`]. A run plays only while the test waits; see [`clock`]. The app is served from a
 //! subdirectory, as in most deployments. A test also fails if it leaves messages in the browser
 //! console; see [`page::Page`].
 
@@ -43,6 +46,7 @@ mod budgets;
 mod builds;
 mod choice_prompt;
 mod clients;
+mod clock;
 mod clocks;
 mod cluster_view;
 mod comparison;
@@ -115,6 +119,7 @@ mod script_view;
 mod search_index;
 mod settle;
 mod shared_computer;
+mod shared_page;
 mod sharing;
 mod simulator;
 mod soak;
@@ -130,3 +135,4 @@ mod topics;
 mod touch;
 mod translation;
 mod verification;
+mod wait;

@@ -3,7 +3,15 @@
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    figure_8_of_the_raft_paper_is_built_by_clicking,
+    two_paxos_proposers_are_scheduled_by_clicking,
+    keyboard_focus_moves_to_the_next_row,
+    exercise_offers_only_its_own_steps_and_settings,
+}
 
 /// A scenario in which node A has sent RequestVote to B and C.
 const ELECTION: &str = "raft nodes=3 clients=0 manual=1\n10ms fire A election\n10ms_1 end";
@@ -52,9 +60,8 @@ pub(crate) fn log_terms(page: &Page) -> serde_json::Value {
     log_terms
 }
 
-#[test]
-fn figure_8_of_the_raft_paper_is_built_by_clicking() {
-    let page = open("raft nodes=5 clients=0\n0 end");
+fn figure_8_of_the_raft_paper_is_built_by_clicking(shared: &mut SharedPage) {
+    let page = shared.open_run("raft nodes=5 clients=0\n0 end");
     page.tab("Settings");
     page.fill("Maximum entries per message", "1");
     page.wait_for_action("set batch 1");
@@ -66,35 +73,34 @@ fn figure_8_of_the_raft_paper_is_built_by_clicking() {
     page.tab("Messages");
 
     // (a) Node A is elected in term 2 and replicates its entry to B.
-    click(&page, "Fire: A election timeout");
-    deliver(&page, "AB AC BA CA AB");
-    assert_eq!(log_terms(&page), json!(["12", "12", "1", "1", "1"]));
+    click(page, "Fire: A election timeout");
+    deliver(page, "AB AC BA CA AB");
+    assert_eq!(log_terms(page), json!(["12", "12", "1", "1", "1"]));
     // (b) Node E is elected in term 3 and appends a conflicting entry.
-    click(&page, "Crash leader");
-    campaign(&page, "E");
-    campaign(&page, "E");
-    deliver(&page, "EC ED CE DE");
+    click(page, "Crash leader");
+    campaign(page, "E");
+    campaign(page, "E");
+    deliver(page, "EC ED CE DE");
     // (c) Node A is elected in term 4 and replicates its term-2 entry to a majority.
-    click(&page, "Crash leader");
-    step(&page, || page.click_node_menu_item("A", "Restart"));
-    campaign(&page, "A");
-    campaign(&page, "A");
-    deliver(&page, "AB AC BA CA AC CA AC");
-    assert_eq!(log_terms(&page), json!(["124", "12", "12", "1", "13"]));
+    click(page, "Crash leader");
+    step(page, || page.click_node_menu_item("A", "Restart"));
+    campaign(page, "A");
+    campaign(page, "A");
+    deliver(page, "AB AC BA CA AC CA AC");
+    assert_eq!(log_terms(page), json!(["124", "12", "12", "1", "13"]));
     // (d) Node E is elected in term 5 and overwrites the term-2 entry.
-    click(&page, "Crash leader");
-    step(&page, || page.click_node_menu_item("E", "Restart"));
-    campaign(&page, "E");
-    campaign(&page, "E");
+    click(page, "Crash leader");
+    step(page, || page.click_node_menu_item("E", "Restart"));
+    campaign(page, "E");
+    campaign(page, "E");
     while page.has("button", "Deliver all") {
-        click(&page, "Deliver all");
+        click(page, "Deliver all");
     }
-    assert_eq!(log_terms(&page), json!(["124", "135", "135", "135", "135"]));
+    assert_eq!(log_terms(page), json!(["124", "135", "135", "135", "135"]));
 }
 
-#[test]
-fn two_paxos_proposers_are_scheduled_by_clicking() {
-    let page = open("basic-paxos nodes=5 clients=2 layout=separate learners=0\n0 end");
+fn two_paxos_proposers_are_scheduled_by_clicking(shared: &mut SharedPage) {
+    let page = shared.open_run("basic-paxos nodes=5 clients=2 layout=separate learners=0\n0 end");
     page.tab("Messages");
     page.find("button", "New manual run").click();
     page.wait_for_panel_text("No messages are waiting");
@@ -102,12 +108,12 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
         page.click_node_menu_item(proposer, "Send a request…");
         page.select_option("Client", client);
         page.fill("Value", value);
-        click(&page, &format!("Propose: SET x {value}"));
+        click(page, &format!("Propose: SET x {value}"));
     }
     // Only acceptor A accepts D's value. Proposer E adopts that value from A's promise, and the
     // value is then chosen.
-    deliver(&page, "XD DA DB AD BD DA YE EA EC AE CE EA EC AE CE");
-    deliver(&page, "EY");
+    deliver(page, "XD DA DB AD BD DA YE EA EC AE CE EA EC AE CE");
+    deliver(page, "EY");
     page.find_by_prefix("button", "Client Y, idle");
     page.tab("State");
     page.wait_for_panel_text("Quorum that chose 3");
@@ -116,25 +122,24 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
     assert!(table.contains("accepted 3") && !table.contains("accepted 7"), "{table}");
 }
 
-#[test]
-fn keyboard_focus_moves_to_the_next_row() {
-    let page = open(ELECTION);
-    step(&page, || page.find("button", "Drop: A → B").press("\u{e007}"));
+fn keyboard_focus_moves_to_the_next_row(shared: &mut SharedPage) {
+    let page = shared.open_run(ELECTION);
+    step(page, || page.find("button", "Drop: A → B").press("\u{e007}"));
     let wait_for_focus = |name: &str| {
         let is_focused = page.wait(|| (page.focused_name() == name).then_some(()));
         assert!(is_focused.is_some(), "the focus is on {}", page.focused_name());
     };
     wait_for_focus("Drop: A → C");
     page.key(Key::Tab);
-    step(&page, || page.key(Key::Enter));
+    step(page, || page.key(Key::Enter));
     page.key(Key::Down);
     wait_for_focus("Duplicate: A → C");
     page.press_shifted(Key::Tab);
     page.audit_in_full_tier();
-    step(&page, || page.key(Key::Enter));
+    step(page, || page.key(Key::Enter));
     page.wait_for_action("drop 2nd A-C request-vote");
     wait_for_focus("Drop: A → C");
-    step(&page, || page.key(Key::Enter));
+    step(page, || page.key(Key::Enter));
     wait_for_focus("Waiting messages");
 }
 
@@ -157,11 +162,10 @@ fn steps_can_be_undone_and_shared() {
     page.wait_for("a new leader", |_| page.node_field("D", "role") == json!("leader"));
 }
 
-#[test]
-fn exercise_offers_only_its_own_steps_and_settings() {
+fn exercise_offers_only_its_own_steps_and_settings(shared: &mut SharedPage) {
     let exercise = "raft nodes=3 clients=0 manual=1\n10ms fire A election\n20ms goal 1 leader\n\
                     20ms hint A secret\n20ms limit only delay\n20ms limit per link\n20ms end";
-    let page = PageBuilder::new(&run_fragment(exercise)).open();
+    let page = shared.open(PageBuilder::new(&run_fragment(exercise)));
     page.find("button", "Deliver: A → B");
     page.wait_until_gone("checkbox", "Manual delivery");
     page.wait_until_gone("button", "Drop: A → B");
@@ -179,6 +183,6 @@ fn exercise_offers_only_its_own_steps_and_settings() {
     assert!(script.contains("fire A election") && !script.contains("secret"), "{script}");
     assert!(!page.has("tab", "Initial state"));
     page.tab("Messages");
-    deliver(&page, "AB BA");
+    deliver(page, "AB BA");
     page.wait_for_text("Solved");
 }

@@ -1,9 +1,10 @@
 //! Tests in which two copies of the same work meet: two tabs, or a browser and a file.
 
+use quorate_assignment::{Response, StudentCopy, Submission};
 use serde_json::{Value, json};
 
 use crate::assignments::{
-    QUESTIONS, enter_student_details, final_grades, go_to, open, restore, student_link, submit,
+    QUESTIONS, enter_student_details, final_grades, open, restore, student_link,
 };
 use crate::exercises::set_field;
 use crate::guided_labs::store_pass;
@@ -18,19 +19,19 @@ const LAB_AND_ESSAY: &str = "version = 1\ntitle = 'Homework'\n[[item]]\nlab = 'b
 /// Returns the teacher's backup.
 pub(crate) fn back_up(page: &Page) -> String {
     // Leaving the gradebook closes its dialog.
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.find("button", "Export progress");
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("heading", "Gradebook");
     let (_, backup) = download(page, "Download teacher's backup");
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.find("button", "Export progress");
     backup
 }
 
 /// Returns the student's backup, and closes the note about a teacher's documents.
 pub(crate) fn export_progress(page: &Page) -> String {
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     let (_, backup) = download(page, "Export progress");
     if page.has("dialog", "Export progress") {
         page.find("button", "Close").click();
@@ -54,7 +55,7 @@ fn import_keeps_a_passed_lab_and_adds_the_missing_answer() {
     let backup = export_progress(&page);
     replace_storage(&page, &json!({}));
     page.evaluate(&store_pass("broadcast/2", "// passing"));
-    go_to(&page, &link);
+    page.go_to(&link);
     page.find("heading", "1 of 2 done");
 
     drop_file(&page, "backup.txt", &backup);
@@ -86,23 +87,24 @@ fn import_keeps_a_passed_lab_and_adds_the_missing_answer() {
 }
 
 pub(crate) fn give_score(page: &Page, score: &str) {
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("button", "Grade item 2").click();
     page.find_by_prefix("textbox", "Score");
     set_field(page, "Score", score);
 }
 
 fn gradebook_with_score(score: &str) -> Page {
-    let page = open(&student_link(QUESTIONS));
-    enter_student_details(&page, "s1", "Ada");
-    page.select("textarea").press("Pigeonhole");
-    page.find("heading", "1 of 2 done");
-    let submission = submit(&page);
-    go_to(&page, "#/assignment/grade");
+    let copy = StudentCopy::read(&student_link(QUESTIONS)).expect("a student link");
+    let mut work = Submission::new(&copy);
+    work.set_student_id(&copy, "s1");
+    work.name = "Ada".into();
+    work.answer_mut("2").set_response(0, Response::Text("Pigeonhole".into()));
+
+    let page = open("#/assignment/grade");
     page.find("heading", "Gradebook");
     drop_file(&page, "quorums.toml", QUESTIONS);
     page.wait_for_text("Grade something else");
-    drop_file(&page, "ada.txt", &submission);
+    drop_file(&page, "ada.txt", &work.link("https://example.org/"));
     give_score(&page, score);
     page
 }
@@ -122,7 +124,7 @@ fn export_uses_the_score_from_another_tab() {
 /// Replaces the browser's storage, as if the user had moved to another computer. Returns the
 /// storage of the computer that the user has left.
 pub(crate) fn switch_computer(page: &Page, storage: &Value) -> Value {
-    go_to(page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.find("button", "Export progress");
     replace_storage(page, storage)
 }
@@ -132,7 +134,7 @@ fn work_that_was_continued_on_another_computer_returns_without_a_question() {
     let link = student_link(LAB_AND_ESSAY);
     let page = open(&link);
     let work = |text: &str| {
-        go_to(&page, &link);
+        page.go_to(&link);
         page.select("textarea").press(text);
         page.find("heading", "1 of 2 done");
         page.evaluate(&format!(
@@ -158,7 +160,7 @@ fn work_that_was_continued_on_another_computer_returns_without_a_question() {
     assert_eq!(stored("quorate-draft-v1:1"), "// draft Again");
     assert_eq!(stored("quorate-drafts-v1"), "1");
     page.find("button", "Close").click();
-    go_to(&page, &link);
+    page.go_to(&link);
     assert!(page.select("textarea").property("value").is_some_and(|it| it.contains("Again")));
 }
 
@@ -176,13 +178,13 @@ fn assistant_gets_the_corrected_key_and_score_and_does_not_dispute_them() {
     page.wait_for_text("1. How many of five nodes form a majority?\nanswer = 4.0");
     page.find("button", "Switch version").click();
     restore(&page, &untouched);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page), ["0.25"]);
     let corrected = back_up(&page);
 
     switch_computer(&page, &assistant);
     restore(&page, &corrected);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page), ["0.25"]);
     let key = page.evaluate("return localStorage['quorate-gradebook-assignment']");
     assert!(key.as_str().is_some_and(|it| it.contains("answer = 4.0")), "{key}");
@@ -198,12 +200,12 @@ fn concurrent_score_in_a_backup_is_withheld_until_the_teacher_decides() {
     switch_computer(&page, &teacher);
     give_score(&page, "0.25");
     restore(&page, &backup);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page).concat(), "");
     page.wait_for_text("0.25 | 0.75");
     give_score(&page, "0.5");
     restore(&page, &backup);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page), ["0.5"]);
 }
 
@@ -217,7 +219,7 @@ fn comparing_versions_marks_a_changed_choice_and_keeps_the_correction() {
     });
     let page = open(&old);
     page.wait_for_text("lastApplied");
-    go_to(&page, &corrected);
+    page.go_to(&corrected);
     page.find("button", "Compare versions").click();
     page.find("dialog", "Compare versions");
     let marks = "return [...document.querySelectorAll('dialog mark')].map((it) => it.textContent)";
@@ -234,20 +236,20 @@ fn old_link_or_progress_file_does_not_undo_a_correction() {
     let page = open(&old);
     page.select("textarea").press("Pigeonhole");
     let (name, progress) = download(&page, "Save progress file");
-    go_to(&page, &corrected);
+    page.go_to(&corrected);
     page.wait_for_text("seven nodes");
-    go_to(&page, &old);
+    page.go_to(&old);
     page.reload();
     page.find("heading", "1 of 2 done");
     assert!(page.text().contains("seven nodes"), "the old link undid the correction");
 
-    go_to(&page, "#/assignment");
+    page.go_to("#/assignment");
     page.find("heading", "For students");
     drop_file(&page, &name, &progress);
     page.wait_for_text("The file has been imported");
     page.wait_for_text("seven nodes");
 
-    go_to(&page, &old);
+    page.go_to(&old);
     page.find("button", "Compare versions").click();
     page.find("button", "Go back to the previous version").click();
     page.wait_until_gone("button", "Compare versions");
@@ -279,7 +281,7 @@ fn backup_includes_code_that_could_not_be_stored() {
     page.evaluate("Storage.prototype.setItem = () => { throw new DOMException('full') }");
     crate::editor::paste(&page, "// unsaved");
     page.wait_for_text("Browser storage is unavailable or full");
-    go_to(&page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     assert!(download(&page, "Download a backup").1.contains("// unsaved"));
 }
 
@@ -387,7 +389,7 @@ fn different_score_in_the_backup_of_an_earlier_release_is_a_conflict() {
     // The fingerprint of the student ID, the item ID and the answer.
     let scores = r#"[["8060b5c89f1b74d5","0.75"]]"#;
     restore(&page, &format!("{key}\t{scores:?}\n"));
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.wait_for_text("0.25 | 0.75");
 }
 
@@ -399,7 +401,7 @@ fn backup_of_another_student_goes_to_that_student() {
     enter_student_details(&page, "s1", "Ada");
     let backup = export_progress(&page) + "raft/election\tfinished\n";
     replace_storage(&page, &json!({}));
-    go_to(&page, &link);
+    page.go_to(&link);
     enter_student_details(&page, "s2", "Bo");
     drop_file(&page, "backup.txt", &backup);
     page.find("button", "Continue as Ada (s1)").click();

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::font::wait_for_font;
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::SharedPage;
 use crate::tiers::sample;
 
 /// Lists the controls that are cut off or covered, or that have left their bar.
@@ -28,11 +29,11 @@ const PROBLEMS: &str = "
     if (scrollWidth > innerWidth || scrollHeight > innerHeight) problems.push('the page scrolls');
     return problems";
 
-fn open(language: &str, fragment: &str) -> Page {
+fn open<'a>(shared: &'a mut SharedPage, language: &str, fragment: &str) -> &'a Page {
     let target = format!("?embed=1&play=0&lang={language}{fragment}");
-    let page = PageBuilder::new(&target).size(312, 480).reduced_motion().open();
+    let page = shared.open(PageBuilder::new(&target).size(312, 480).reduced_motion());
     page.state();
-    wait_for_font(&page);
+    wait_for_font(page);
     page
 }
 
@@ -44,6 +45,7 @@ fn assert_fits(page: &Page, css: &str) {
 
 #[test]
 fn toolbars_fit_before_and_after_a_crash() {
+    let mut shared = SharedPage::default();
     let longest_rows = [
         "#/lab?s=1.raft.n5.c2.x1~900.end",
         "#/lab?s=1.basic-paxos.n3.c2~300.end",
@@ -53,28 +55,29 @@ fn toolbars_fit_before_and_after_a_crash() {
     ];
     let others = PROTOCOLS.iter().map(|it| format!("#/lab?s=1.{}~300.end", it.meta().id));
     let fragments = longest_rows.map(str::to_owned).into_iter().chain(others);
-    for fragment in sample(longest_rows.len(), fragments) {
-        for language in ["en", "zh-CN"] {
-            let page = open(language, &fragment);
-            assert_fits(&page, "#more-actions");
+    for language in ["en", "zh-CN"] {
+        for fragment in sample(longest_rows.len(), fragments.clone()) {
+            let page = open(&mut shared, language, &fragment);
+            assert_fits(page, "#more-actions");
             page.evaluate("return quorate.act('crash B').then(() => {})");
-            assert_fits(&page, ".is-restart");
+            assert_fits(page, ".is-restart");
         }
     }
 }
 
 #[test]
 fn lesson_bars_fit_at_a_step_and_at_a_question() {
+    let mut shared = SharedPage::default();
     for language in ["en", "zh-CN"] {
         for fragment in ["#/lab?preset=vs/raft-zab&stop=2", "#/learn/majorities?stop=2"] {
-            assert_fits(&open(language, fragment), ".story-continue");
+            assert_fits(open(&mut shared, language, fragment), ".story-continue");
         }
-        let page = open(language, "#/lab?preset=raft/partition&stop=5");
-        assert_fits(&page, ".story-continue");
+        let page = open(&mut shared, language, "#/lab?preset=raft/partition&stop=5");
+        assert_fits(page, ".story-continue");
         page.select(".story-continue").click();
-        assert_fits(&page, ".story-answers");
+        assert_fits(page, ".story-answers");
         page.evaluate("return quorate.act('crash E').then(() => {})");
-        assert_fits(&page, ".story-bar");
+        assert_fits(page, ".story-bar");
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use quorate_core::Language;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::downloads::{allow_only, report, seconds_until};
 use crate::page::{Page, PageBuilder};
@@ -94,14 +94,18 @@ fn nothing_waits_for_files_that_it_does_not_show() {
     }
 }
 
-/// Waits for a file's request, and returns the names of the requests so far, apart from `known`.
-fn requests_until(page: &Page, file: &str, known: &str) -> Value {
-    page.wait_until(file, &format!("return requested.includes('{file}')"));
-    page.pause(Duration::from_millis(500));
-    let known = format!("'{known}'.split(' ')");
-    page.evaluate(&format!(
-        "return [...new Set(requested)].filter((it) => !{known}.includes(it)).sort()"
-    ))
+/// Asserts that the page requests the `expected` files, and no others apart from `known`.
+#[track_caller]
+fn assert_requests(page: &Page, known: &str, expected: &[&str]) {
+    for file in expected {
+        page.wait_until(file, &format!("return requested.includes('{file}')"));
+    }
+    // A download that waits for its turn checks it on a timer.
+    page.outwait_timers(500);
+    let is_new = format!("(name) => !'{known}'.split(' ').includes(name)");
+    let requests =
+        page.evaluate(&format!("return [...new Set(requested)].filter({is_new}).sort()"));
+    assert_eq!(requests, json!(expected));
 }
 
 #[test]
@@ -113,23 +117,21 @@ fn chunks_are_prefetched_one_at_a_time() {
     ] {
         let builder = PageBuilder::new(&format!("?play=0{fragment}"));
         let page = builder.with_script(&allow_only(loaded)).open();
-        assert_eq!(requests_until(&page, next, loaded), json!([next]), "{fragment}");
+        assert_requests(&page, loaded, &[next]);
     }
 }
 
 #[test]
 fn the_search_requests_its_code_and_its_index_at_once() {
     let page = PageBuilder::new("#/gallery/search").with_script(&allow_only("simulator")).open();
-    let requests = requests_until(&page, "search", "simulator lists diagrams");
-    assert_eq!(requests, json!(["search", "search_en_index"]));
+    assert_requests(&page, "simulator lists diagrams", &["search", "search_en_index"]);
 }
 
 #[test]
 fn a_reference_page_requests_its_code_at_once() {
     let builder = PageBuilder::new("#/gallery/protocol/raft");
     let page = builder.with_script(&allow_only("simulator")).open();
-    let requests = requests_until(&page, "lists", "simulator");
-    assert_eq!(requests, json!(["diagrams", "lists", "raft", "reference"]));
+    assert_requests(&page, "simulator", &["diagrams", "lists", "raft", "reference"]);
 }
 
 #[test]

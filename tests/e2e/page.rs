@@ -9,7 +9,6 @@ use std::future::Future;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
 
 use fantoccini::Client;
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
@@ -22,6 +21,7 @@ use tokio::runtime::{self, Runtime};
 use tokio::sync::oneshot;
 
 use crate::browser::Tab;
+use crate::clock::VIRTUAL_CLOCK;
 use crate::driver::{BrowserOptions, Engine};
 use crate::element::{Element, Locator};
 use crate::settle::TRACK_TIMERS;
@@ -33,9 +33,6 @@ pub(crate) use fantoccini::key::Key;
 
 /// The app's base path on the test server.
 const BASE_PATH: &str = "/any/path/quorate";
-/// The timeout for each wait. It is long enough for a heavily loaded machine.
-const TIMEOUT: Duration = Duration::from_secs(90);
-const POLL_INTERVAL: Duration = Duration::from_millis(40);
 const NO_SERVICE_WORKER: &str = "try { navigator.serviceWorker.register = () => {}; } catch {}";
 /// Makes the browser's random source deterministic, so that new runs get the same seeds.
 const FIXED_SEEDS: &str = "{
@@ -57,6 +54,7 @@ pub(crate) struct PageBuilder {
     allows_any_origin: bool,
     compresses: bool,
     uses_service_worker: bool,
+    uses_real_time: bool,
     faults: Vec<Fault>,
     init_script: String,
 }
@@ -85,6 +83,7 @@ impl PageBuilder {
             allows_any_origin: true,
             compresses: false,
             uses_service_worker: false,
+            uses_real_time: false,
             faults: Vec::new(),
             init_script: String::new(),
         }
@@ -129,10 +128,11 @@ impl PageBuilder {
         self
     }
 
-    /// Uses a new renderer process, so that earlier pages cannot affect a measurement.
+    /// Prepares for a measurement: playback in real time, and a new renderer process, so that
+    /// earlier pages cannot affect it.
     pub(crate) fn isolated(mut self) -> PageBuilder {
         self.browser.reuses_renderer = false;
-        self
+        PageBuilder { uses_real_time: true, ..self }
     }
 
     /// Serves an extra page at an absolute path, such as a course page that embeds the app.
@@ -209,6 +209,26 @@ impl PageBuilder {
         }
         page
     }
+
+    /// The target's fragment, including its `#`.
+    pub(crate) fn fragment(&self) -> &str {
+        self.target.find('#').map_or("", |start| &self.target[start..])
+    }
+
+    /// True if `page` differs from this builder's only in what can change without loading the app
+    /// again: the fragment, the size and the emulated preferences.
+    pub(crate) fn can_open_in(&self, page: &Page) -> bool {
+        let loaded = &page.builder;
+        let [own_query, loaded_query] = [self, loaded].map(|it| it.target.split('#').next());
+        let has_usual_server = |builder: &PageBuilder| {
+            builder.site.is_none() && builder.pages.is_empty() && builder.faults.is_empty()
+        };
+        own_query == loaded_query
+            && self.init_script == loaded.init_script
+            && self.browser == loaded.browser
+            && has_usual_server(self)
+            && has_usual_server(loaded)
+    }
 }
 
 /// The directory of the production build.
@@ -222,11 +242,6 @@ pub(crate) fn dist_dir() -> PathBuf {
 /// Resolves a path relative to Cargo's target directory.
 pub(crate) fn target(relative_path: &str) -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name(relative_path)
-}
-
-/// Finds a child element of a DevTools node.
-fn child<'a>(node: &'a Value, name: &str) -> Option<&'a Value> {
-    node["children"].as_array()?.iter().find(|child| child["nodeName"] == name)
 }
 
 /// A handle that stops the server when dropped.
@@ -295,14 +310,20 @@ impl Page {
     fn prepare_tab(&self) {
         let builder = &self.builder;
         let worker_stub = if builder.uses_service_worker { "" } else { NO_SERVICE_WORKER };
+        let clock = if builder.uses_real_time { "" } else { VIRTUAL_CLOCK };
         let source =
-            format!("{FIXED_SEEDS}\n{TRACK_TIMERS}\n{worker_stub}\n{}", builder.init_script);
+            [FIXED_SEEDS, TRACK_TIMERS, clock, worker_stub, &builder.init_script].join("\n");
         self.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
-        let (width, height) = builder.size;
-        self.resize(width, height);
         // Unlike the headless shell, full Chromium opens a new tab without focus, and an unfocused
         // page receives no focus events.
         self.devtools("Emulation.setFocusEmulationEnabled", json!({ "enabled": true }));
+        self.emulate(builder);
+    }
+
+    /// Applies a builder's size and its preferences for colors and motion.
+    pub(crate) fn emulate(&self, builder: &PageBuilder) {
+        let (width, height) = builder.size;
+        self.resize(width, height);
         self.devtools(
             "Emulation.setEmulatedMedia",
             json!({ "features": [
@@ -325,6 +346,11 @@ impl Page {
     /// Navigates to an absolute URL.
     pub(crate) fn navigate(&self, url: &str) {
         self.block_on(self.client().goto(url));
+    }
+
+    /// Follows a link within the app, such as `#/gallery`.
+    pub(crate) fn go_to(&self, fragment: &str) {
+        self.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
     }
 
     /// Continues in a new tab of the same browser, and returns the previous tab.
@@ -430,13 +456,12 @@ impl Page {
         role: &str,
         name: Option<&str>,
     ) -> Vec<AccessibilityNode> {
-        let document = self.devtools("DOM.getDocument", json!({ "depth": 2 }));
         // A still lies beside the body, and its links and headings must not pass for the app's.
         // Otherwise, start at the root, because a modal dialog takes the body out of the tree.
-        let root = &document["root"];
-        let with_still = child(root, "HTML").filter(|html| child(html, "DIV").is_some());
-        let start = with_still.and_then(|html| child(html, "BODY")).unwrap_or(root);
-        let mut query = json!({ "nodeId": start["nodeId"], "role": role });
+        let start = "document.querySelector(':root > div') ? document.body : document";
+        let start = self.try_devtools("Runtime.evaluate", json!({ "expression": start }));
+        let mut query =
+            json!({ "objectId": start.unwrap_or_default()["result"]["objectId"], "role": role });
         if let Some(name) = name {
             query["accessibleName"] = json!(name);
         }
@@ -499,7 +524,7 @@ impl Page {
     pub(crate) fn evaluate_with(&self, script: &str, arguments: Vec<Value>) -> Value {
         // If the script uses the scripting API, wait for the API, which loads after the panels.
         if script.contains("window.quorate.") || script.contains(" quorate.") {
-            self.wait(|| (self.evaluate("return 'quorate' in window") == true).then_some(()));
+            self.poll_until("the scripting API", "return 'quorate' in window");
         }
         self.block_on(self.client().execute(script, arguments))
     }
@@ -507,32 +532,6 @@ impl Page {
     /// Like [`Page::evaluate`], but the script returns its result by calling its last argument.
     pub(crate) fn evaluate_async(&self, script: &str) -> Value {
         self.block_on(self.client().execute_async(script, Vec::new()))
-    }
-
-    /// Waits until the JavaScript function body `script` returns true. `description` appears in the
-    /// timeout message.
-    pub(crate) fn wait_until(&self, description: &str, script: &str) {
-        let result = self.wait(|| (self.evaluate(script) == json!(true)).then_some(()));
-        assert!(result.is_some(), "timed out waiting for {description}");
-    }
-
-    /// Polls until `attempt` returns a value or the timeout expires.
-    pub(crate) fn wait<T>(&self, mut attempt: impl FnMut() -> Option<T>) -> Option<T> {
-        #[allow(clippy::disallowed_methods, reason = "timeouts use wall-clock time")]
-        let start = Instant::now();
-        loop {
-            let outcome = attempt();
-            if outcome.is_some() || start.elapsed() > TIMEOUT {
-                return outcome;
-            }
-            self.pause(POLL_INTERVAL);
-        }
-    }
-
-    /// Sleeps for `duration`. To wait for a condition, use [`Page::wait`] instead.
-    pub(crate) fn pause(&self, duration: Duration) {
-        // The timer must be created inside the runtime context.
-        self.runtime().block_on(async { tokio::time::sleep(duration).await });
     }
 
     /// Sends a Chrome DevTools Protocol command.
@@ -588,6 +587,11 @@ impl Page {
         assert!(violations.is_empty(), "accessibility violations:\n{}", violations.join("\n"));
     }
 
+    pub(crate) fn assert_console_is_empty(&self) {
+        let console = self.take_console();
+        assert!(console.is_empty(), "unexpected console output:\n{}", console.join("\n"));
+    }
+
     /// Returns the browser's console messages and clears them.
     pub(crate) fn take_console(&self) -> Vec<String> {
         let command = VendorCommand { path: "se/log", body: json!({ "type": "browser" }) };
@@ -605,8 +609,9 @@ impl Page {
 impl Drop for Page {
     fn drop(&mut self) {
         let failed = std::thread::panicking();
-        let console = if failed || !self.has_devtools() { Vec::new() } else { self.take_console() };
-        assert!(console.is_empty(), "unexpected console output:\n{}", console.join("\n"));
+        if !failed && self.has_devtools() {
+            self.assert_console_is_empty();
+        }
     }
 }
 

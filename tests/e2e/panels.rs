@@ -4,7 +4,20 @@ use serde_json::json;
 
 use crate::gallery::advance_to_last_step;
 use crate::page::{Key, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::tiers::sample;
+
+tests_in_one_page! {
+    node_can_be_crashed_and_restarted_from_the_panel,
+    a_message_can_be_dropped_without_a_mouse,
+    new_run_uses_changed_settings,
+    invalid_request_shows_error_and_is_not_sent,
+    parse_error_highlights_its_location,
+    title_is_not_parsed_as_html,
+    an_example_opens_on_enter,
+    invalid_api_calls_throw_errors,
+    calculator_updates_on_input,
+}
 
 /// A run with two leaders, one on each side of a network partition.
 const PARTITION: &str =
@@ -13,9 +26,8 @@ const PARTITION: &str =
 /// A script that gets the run's link from the scripting API.
 const GET_LINK: &str = "return window.quorate.link()";
 
-#[test]
-fn node_can_be_crashed_and_restarted_from_the_panel() {
-    let page = PageBuilder::new(PARTITION).reduced_motion().open();
+fn node_can_be_crashed_and_restarted_from_the_panel(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(PARTITION).reduced_motion());
     page.more("Cluster overview");
     page.find("button", "B").click();
     page.find("heading", "B");
@@ -27,9 +39,8 @@ fn node_can_be_crashed_and_restarted_from_the_panel() {
     page.audit_in_full_tier();
 }
 
-#[test]
-fn a_message_can_be_dropped_without_a_mouse() {
-    let page = PageBuilder::new(PARTITION).reduced_motion().open();
+fn a_message_can_be_dropped_without_a_mouse(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(PARTITION).reduced_motion());
     page.wait_until("the scripting API", "return 'quorate' in window");
     let first = page.evaluate(
         "const [first] = window.quorate.state().messages
@@ -60,9 +71,8 @@ fn injected_bug_violates_its_property() {
     page.audit_in_full_tier();
 }
 
-#[test]
-fn new_run_uses_changed_settings() {
-    let page = PageBuilder::new(PARTITION).reduced_motion().open();
+fn new_run_uses_changed_settings(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(PARTITION).reduced_motion());
     page.wait_until("the scripting API", "return 'quorate' in window");
     page.tab("Settings");
     for (name, value) in [("Nodes", "7"), ("Maximum timer delay", "200")] {
@@ -80,9 +90,8 @@ fn new_run_uses_changed_settings() {
     page.audit_in_full_tier();
 }
 
-#[test]
-fn invalid_request_shows_error_and_is_not_sent() {
-    let page = PageBuilder::new(PARTITION).reduced_motion().open();
+fn invalid_request_shows_error_and_is_not_sent(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(PARTITION).reduced_motion());
     page.more("Cluster overview");
     page.find("button", "B").click();
     page.select(".side-body details");
@@ -97,9 +106,8 @@ fn invalid_request_shows_error_and_is_not_sent() {
     page.select(".request .is-primary:disabled");
 }
 
-#[test]
-fn parse_error_highlights_its_location() {
-    let page = PageBuilder::new("#/gallery").open();
+fn parse_error_highlights_its_location(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/gallery"));
     page.select(".gallery-open");
     page.evaluate("document.querySelector('.gallery-open').open = true");
     let field = page.find("textbox", "Link or script");
@@ -124,10 +132,9 @@ fn invalid_url_leaves_page_usable() {
     }
 }
 
-#[test]
-fn title_is_not_parsed_as_html() {
+fn title_is_not_parsed_as_html(shared: &mut SharedPage) {
     let title = "%3Cimg%20src=x%20onerror=document.title='broken'%3E";
-    let page = PageBuilder::new(&format!("{PARTITION}&t={title}")).reduced_motion().open();
+    let page = shared.open(PageBuilder::new(&format!("{PARTITION}&t={title}")).reduced_motion());
     page.find("button", "Share").click();
     page.find("dialog", "Share");
     assert_eq!(page.evaluate("return document.querySelectorAll('img').length"), json!(0));
@@ -147,17 +154,15 @@ fn shared_link_restores_time_and_state() {
     assert_eq!(page.evaluate(digest), expected_digest);
 }
 
-#[test]
-fn an_example_opens_on_enter() {
-    let page = PageBuilder::new("#/gallery").open();
+fn an_example_opens_on_enter(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/gallery"));
     page.select(".path ol a").press("\u{e007}");
     page.wait_until("a run", "return window.quorate?.state().nodes.length > 0");
     page.audit_in_full_tier();
 }
 
-#[test]
-fn invalid_api_calls_throw_errors() {
-    let page = PageBuilder::new(PARTITION).reduced_motion().open();
+fn invalid_api_calls_throw_errors(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new(PARTITION).reduced_motion());
     page.wait_until("the scripting API", "return 'quorate' in window");
     let threw_errors = page.evaluate(
         "return [['load', 'zzz'], ['load', 5], ['seek', -1], ['seek', NaN], ['seek', 'x']]
@@ -169,9 +174,8 @@ fn invalid_api_calls_throw_errors() {
     assert_eq!(threw_errors, json!([true, true, true, true, true]));
 }
 
-#[test]
-fn calculator_updates_on_input() {
-    let page = crate::simulator::open("nwr w0\n100 end");
+fn calculator_updates_on_input(shared: &mut SharedPage) {
+    let page = shared.open_run("nwr w0\n100 end");
     page.tab("Settings");
     page.wait_for_panel_text("The read misses the write in 0 of 9 quorum pairs.");
     page.select(".calculator input").overwrite("1", Key::Enter);

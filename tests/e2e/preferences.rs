@@ -225,7 +225,7 @@ fn reduced_motion_disables_animation() {
     let page = PageBuilder::new("").reduced_motion().open();
     page.find("button", "Play");
     let before = page.state();
-    page.pause(std::time::Duration::from_millis(300));
+    page.play_frames(3);
     assert_eq!(page.state(), before);
 
     // Messages do not move during playback.
@@ -238,6 +238,7 @@ fn reduced_motion_disables_animation() {
     });
     let first = first.expect("expected a message in the cluster view");
     let is_stationary = (0..10).all(|_| {
+        page.play_frames(1);
         let now = page.evaluate(positions);
         let now = now.as_array().cloned().unwrap_or_default();
         now.iter().filter(|it| it[0] == first[0]).all(|it| it[1] == first[1])

@@ -8,14 +8,13 @@
 //!
 //! The player's own random tests check the same for many more runs, as far as that needs no page.
 
-use quorate_test_tiers::seeds;
+use quorate_test_tiers::{by_tier, seeds};
 use serde_json::Value;
 
 use crate::editor::{paste, wait_for_initial_code};
 use crate::looking::FAILS_AFTER_RESTART;
 use crate::page::{Page, PageBuilder};
 
-const ROUNDS: u64 = 2;
 const GESTURES_PER_ROUND: usize = 8;
 
 /// Defines `user`. Its methods throw if an invariant is violated.
@@ -33,14 +32,21 @@ const RANDOM_USER: &str = r#"{
     const button = (text) => all('button').find((it) => name(it) === text);
     const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
     const settle = () => settleApp(2);
-    const until = async (isDone) => {
-        for (let attempt = 0; attempt < 200 && !isDone(); attempt++) await sleep(25);
+    // Resolves to what `find` returns. `describe` words the failure if that never happens.
+    const appears = async (find, describe = () => `timed out waiting for ${find}`) => {
+        for (const start = performance.now(); !find(); await sleep(25)) {
+            if (performance.now() - start > 90000) throw describe();
+            await playUnlessBusy();
+        }
         await settle();
+        return find();
     };
     const log = (line) => sessionStorage.gestures = `${sessionStorage.gestures ?? ''}\n${line}`;
+    const isSame = (left, right) => JSON.stringify(left) === JSON.stringify(right);
+    const mismatch = (invariant, actual, expected) =>
+        `${invariant}:\n   found ${JSON.stringify(actual)}\nexpected ${JSON.stringify(expected)}`;
     const expect = (invariant, actual, expected) => {
-        const [left, right] = [actual, expected].map((it) => JSON.stringify(it));
-        if (left !== right) throw `${invariant}:\n   found ${left}\nexpected ${right}`;
+        if (!isSame(actual, expected)) throw mismatch(invariant, actual, expected);
     };
 
     const storedDraft = () => localStorage['quorate-assignment-draft'] ?? '';
@@ -52,9 +58,8 @@ const RANDOM_USER: &str = r#"{
         draft: storedDraft().replace(/^.*deleted.*\n/m, ''),
         isEditing: one('.lesson-editor') !== null,
     });
-    const isSame = (left, right) => JSON.stringify(left) === JSON.stringify(right);
     const expectWork = async (invariant, expected) => {
-        await until(() => isSame(work(), expected));
+        await appears(() => isSame(work(), expected), () => mismatch(invariant, work(), expected));
         expect(invariant, work(), expected);
     };
 
@@ -153,7 +158,7 @@ const RANDOM_USER: &str = r#"{
     const startNewRun = async () => {
         const open = async () => {
             await click(one('#setup'));
-            await until(() => button('Start new run'));
+            await appears(() => button('Start new run'));
             return all('dialog input[type=text]');
         };
         const values = (fields) => fields.map((it) => `${name(it)}: ${it.value}`);
@@ -171,7 +176,7 @@ const RANDOM_USER: &str = r#"{
         if (invalid) expectFocusOn(invalid);
         if (invalid || isRejected) return closePopups();
 
-        await until(() => !one('dialog[open]') && quorate.state().time < 300);
+        await appears(() => !one('dialog[open]') && quorate.state().time < 300);
         expect('the new run must open', /Could not open/.test(one('.notices').textContent), false);
         expect('the protocols must stay', protocols(), before);
         await quorate.pause();
@@ -197,14 +202,6 @@ const RANDOM_USER: &str = r#"{
         await closePopups();
     };
 
-    const appears = async (find) => {
-        for (let attempt = 0; !find(); attempt++) {
-            if (attempt === 1200) throw `timed out waiting for ${find}`;
-            await sleep(25);
-        }
-        await settle();
-        return find();
-    };
     const openSearchHit = async () => {
         const [page, query] = [one('main').className, pick(QUERIES)];
         location.hash = `#/gallery/search?q=${query}`;
@@ -312,12 +309,13 @@ fn call(page: &Page, seed: u64, method: &str) {
 /// Opens a page for each seed, and prepares it with `start`. `ready` selects an element that
 /// appears once the page has loaded.
 fn check(url: &str, ready: &str, start: fn(&Page)) {
+    let rounds = by_tier(1, 2);
     for seed in seeds(1, 8) {
         let page = PageBuilder::new(url).with_script(RANDOM_USER).open();
         start(&page);
-        for round in 0..ROUNDS {
+        for round in 0..rounds {
             page.select(ready);
-            call(&page, seed, &format!("reseed({})", seed * ROUNDS + round));
+            call(&page, seed, &format!("reseed({})", seed * rounds + round));
             for _ in 1..GESTURES_PER_ROUND {
                 call(&page, seed, "takeStep()");
             }

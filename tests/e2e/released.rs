@@ -92,10 +92,6 @@ fn document(name: &str) -> String {
     documents[name].as_str().unwrap_or_else(|| panic!("no {name} in documents.json")).to_owned()
 }
 
-fn go_to(page: &Page, fragment: &str) {
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
-}
-
 /// Waits until the page shows all of `texts`, as text or in form fields. A selected choice appears
 /// as `[x] LABEL`.
 fn assert_shows(page: &Page, record: &str, texts: &[&str]) {
@@ -105,12 +101,12 @@ fn assert_shows(page: &Page, record: &str, texts: &[&str]) {
         return [document.body.innerText, code, ...fields].join(' | ')";
     let mut shown = String::new();
     let mut missing = texts.to_vec();
-    page.wait(|| {
+    let is_complete = page.wait(|| {
         shown = page.evaluate(script).as_str().unwrap_or_default().to_owned();
         missing.retain(|text| !shown.contains(text));
         missing.is_empty().then_some(())
     });
-    assert!(missing.is_empty(), "{record}: the page does not show {missing:?}:\n{shown}");
+    assert!(is_complete.is_some(), "{record}: the page does not show {missing:?}:\n{shown}");
 }
 
 /// Continues as the latest student, if an assignment or the editor asks.
@@ -137,12 +133,12 @@ const ANSWERS: &[&str] = &[
 #[test]
 fn stored_assignment_work_draft_and_gradebook_are_preserved() {
     let assert_preserved = |page: &Page| {
-        go_to(page, "#/assignment/grade");
+        page.go_to("#/assignment/grade");
         assert_shows(page, "the gradebook", &["李雷", "Cy Young", "3.25", "21.75", "4.75"]);
-        go_to(page, "#/assignment/compose");
+        page.go_to("#/assignment/compose");
         page.wait_until("the composer", "return !document.body.innerText.includes('Cy Young')");
         assert_shows(page, "the draft", &["Work alone.", "Which state is durable?", "22.5"]);
-        go_to(page, &document("student link"));
+        page.go_to(&document("student link"));
         confirm_student(page);
         assert_shows(page, "the student's work", ANSWERS);
     };
@@ -159,21 +155,21 @@ fn stored_preferences_progress_and_code_are_preserved() {
     let page = open_with_storage(STORAGE, "#/gallery");
     page.wait_until("the finished lesson", "return /\\b1 of \\d+/.test(document.body.innerText)");
     assert_eq!(page.evaluate("return document.documentElement.dataset.theme"), "dark");
-    go_to(&page, "#/gallery/exercises");
+    page.go_to("#/gallery/exercises");
     page.select(".exercise-list li.is-past a[href$=two-leaders]");
-    go_to(&page, "#/editor");
+    page.go_to("#/editor");
     confirm_student(&page);
     assert_shows(&page, "the latest draft and its run", &["fn learn(request)", "D crashes"]);
-    go_to(&page, "#/editor/draft/1");
+    page.go_to("#/editor/draft/1");
     assert_shows(&page, "the draft with a syntax error", &["// 未完成", "fn on_start( {"]);
-    go_to(&page, "#/editor/labs");
+    page.go_to("#/editor/labs");
     assert_shows(&page, "the passed lab step", &["1 of 4 steps"]);
-    go_to(&page, "#/editor/labs/broadcast/1");
+    page.go_to("#/editor/labs/broadcast/1");
     assert_shows(&page, "the lab code", &["// Solution by Ada"]);
 }
 
 fn assert_has_work_from_784b7626(page: &Page) {
-    go_to(page, "#/learn");
+    page.go_to("#/learn");
     assert_eq!(crate::course::completed_chapters(page), 1);
     for (fragment, texts) in [
         ("#/editor/draft/1", &["// 草稿", "this.count = 7"][..]),
@@ -184,7 +180,7 @@ fn assert_has_work_from_784b7626(page: &Page) {
         // Without the stored reassignment, a mistyped ID would add a fourth student.
         ("#/assignment/grade", &["3 of 3 graded"]),
     ] {
-        go_to(page, fragment);
+        page.go_to(fragment);
         if fragment.starts_with("#/assignment?") || fragment.starts_with("#/editor") {
             confirm_student(page);
         }
@@ -202,10 +198,10 @@ fn released_progress_export_restores_all_work() {
 }
 
 fn assert_has_work_from_1_1_0(page: &Page) {
-    go_to(page, "#/editor/labs");
+    page.go_to("#/editor/labs");
     confirm_student(page);
     assert_shows(page, "the passed lab step", &["1 of 4 steps"]);
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_shows(
         page,
         "both sheets",
@@ -235,7 +231,7 @@ fn stored_and_exported_decisions_for_many_students_are_preserved() {
     assert_shows(&open_with_storage(STORAGE_1_2_0, "#/assignment/grade"), "storage", &decisions);
     let page = PageBuilder::new("#/editor/labs").open();
     restore(&page, PROGRESS_1_2_0);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_shows(&page, "the export", &decisions);
 }
 
@@ -250,10 +246,10 @@ fn released_url_parameters_keep_their_effects() {
         ("#/gallery/protocol/pbft", "3f + 1"),
         (&document("student link 1.2.0"), "Week 9"),
     ] {
-        go_to(&page, fragment);
+        page.go_to(fragment);
         assert_shows(&page, fragment, &[text]);
     }
-    go_to(&page, "#/gallery/manual/teaching?section=teach-a-course");
+    page.go_to("#/gallery/manual/teaching?section=teach-a-course");
     page.select(".manual-page [id$=teach-a-course]");
 }
 
@@ -307,9 +303,9 @@ mod smoke {
         assert_shows(&page, "student link", &items);
         drop_file(&page, "progress.txt", &document("progress file"));
         assert_shows(&page, "progress file", ANSWERS);
-        go_to(&page, &document("custom protocol link"));
+        page.go_to(&document("custom protocol link"));
         assert_shows(&page, "custom protocol link", &["Flooding", "4 nodes"]);
-        go_to(&page, &document("submission link"));
+        page.go_to(&document("submission link"));
         assert_shows(&page, "submission link", &["Homework 3", "Ada Lovelace"]);
     }
 }

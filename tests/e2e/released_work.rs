@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::assignments::{go_to, open, restore};
+use crate::assignments::{open, restore};
 use crate::editor::wait_for_code;
 use crate::merging::export_progress;
 use crate::page::{Key, Page, PageBuilder};
@@ -47,7 +47,7 @@ fn claim(page: &Page, text: &str) {
 
 fn assert_has_work_from_1_10_0(page: &Page) {
     let links = links();
-    go_to(page, &links[1]);
+    page.go_to(&links[1]);
     enter_as(page, "s802");
     assert_eq!(submitted(page), ["s802", "", "Answer by Bo"]);
     page.find("button", "Look for my work").click();
@@ -66,7 +66,7 @@ fn assert_has_work_from_1_10_0(page: &Page) {
     assert!(!page.has("button", "Look for my work"), "nothing should be left");
     let [_, code, answer] = submitted(page);
     assert!(code.starts_with("// Code by Ada") && answer == "Answer by Ada", "{code} {answer}");
-    go_to(page, "#/editor");
+    page.go_to("#/editor");
     wait_for_code(page, "// Draft by Ada");
     assert!(export_progress(page).contains("learn/one-server\tfinished"));
 }
@@ -88,9 +88,9 @@ fn released_backup_of_two_students_opens_whole() {
 /// Checks Bo's work, starting in his assignment, and that the gradebook remembers its export.
 fn assert_has_work_from_1_11_0(page: &Page) {
     assert_eq!(submitted(page), ["s802", "// Code by Bo", "Answer by Bo"]);
-    go_to(page, "#/editor");
+    page.go_to("#/editor");
     page.wait_for_text("C crashes");
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("button", "Export for Canvas").click();
     page.wait_for_text("Nothing to upload.");
     page.key(Key::Escape);
@@ -102,7 +102,7 @@ fn released_storage_keeps_each_students_work_and_the_exported_grades() {
     let page = PageBuilder::new("#/").with_script(&store).open();
     page.find("link", "Continue the course").click();
     page.wait_until("Bo's step", "return location.hash === '#/learn/terms?stop=2'");
-    go_to(&page, &links()[0]);
+    page.go_to(&links()[0]);
     enter_as(&page, "s802");
     assert_has_work_from_1_11_0(&page);
 
@@ -115,7 +115,7 @@ fn released_storage_keeps_each_students_work_and_the_exported_grades() {
 fn released_backup_keeps_its_students_work_and_the_exported_grades() {
     let page = open("#/gallery/exercises");
     restore(&page, PROGRESS_1_11_0);
-    go_to(&page, &links()[0]);
+    page.go_to(&links()[0]);
     wait_for_id(&page, "s802");
     assert_has_work_from_1_11_0(&page);
 }
@@ -142,7 +142,7 @@ fn released_copy_in_indexeddb_opens_whole() {
         page.find("button", "Restore").click();
         page.wait_for_text("The documents have been restored.");
         page.find("button", "Close").click();
-        go_to(&page, &links()[0]);
+        page.go_to(&links()[0]);
         enter_as(&page, "s802");
         assert_has_work_from_1_11_0(&page);
         page.open_tab(&links()[0]);
@@ -177,7 +177,7 @@ fn assert_has_students_work_from_1_12_0(page: &Page) {
         page.wait_for_text(text);
     }
     assert_eq!(submitted(page), ["s802", "// Code by Bo", "Answer by Bo"]);
-    go_to(page, "#/");
+    page.go_to("#/");
     page.find("link", "Continue the course").click();
     page.wait_until("Bo's step", "return location.hash === '#/learn/terms?stop=3'");
 }
@@ -201,20 +201,20 @@ fn released_storage_keeps_a_students_parcel_and_the_unclaimed_ones() {
 fn released_students_backup_keeps_the_parcel_and_the_bookmark() {
     let page = open("#/gallery/exercises");
     restore(&page, PROGRESS_1_12_0);
-    go_to(&page, LINK_1_12_0.trim());
+    page.go_to(LINK_1_12_0.trim());
     assert_has_students_work_from_1_12_0(&page);
 }
 
 /// Checks the kept grade, the exported grades and the preview's answer. Ends in the preview.
 fn assert_has_teachers_work_from_1_12_0(page: &Page) {
-    go_to(page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("button", "Export for Moodle").click();
     page.find("button", "Undo decision: Bo Birch");
     page.wait_for_text("Nothing to upload.");
     page.find("button", "Cancel").click();
     page.wait_until_dialog_is_removed();
 
-    go_to(page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find("heading", "Total: 3 points");
     page.find("button", "Preview as a student").click();
     wait_for_value(page, ".item-list textarea", "Answer in the preview");
@@ -258,7 +258,7 @@ fn released_teachers_backup_keeps_the_kept_grade_and_the_parcel() {
     let page = open("#/gallery/exercises");
     restore(&page, TEACHERS_BACKUP_1_12_0);
     assert_has_teachers_work_from_1_12_0(&page);
-    go_to(&page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find("heading", "Total: 3 points");
     page.find("button", "Restore").click();
     choose_parcel(&page, "Deployments, second tab");

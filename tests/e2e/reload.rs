@@ -73,7 +73,7 @@ fn document_title_matches_route() {
         ("#/", "A playground for distributed protocols"),
         ("#/LAB?S=1.raft.n3~9.end", "Raft"),
     ] {
-        page.evaluate_with("location.hash = arguments[0]", vec![json!(url)]);
+        page.go_to(url);
         wait_for_title(title);
     }
 }

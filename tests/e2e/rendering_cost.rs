@@ -31,7 +31,7 @@ fn paused_page_requests_no_frames() {
     page.find("button", "Play");
     page.wait_until_settled();
     let before = requested_frames();
-    page.pause(Duration::from_millis(700));
+    page.play_frames(7);
     assert_eq!(requested_frames(), before, "frames were requested before playback");
 
     page.find("button", "Play").click();
@@ -41,9 +41,13 @@ fn paused_page_requests_no_frames() {
     page.find("button", "Play");
     page.wait_until_settled();
     let before = requested_frames();
-    page.pause(Duration::from_millis(700));
+    page.play_frames(7);
     assert_eq!(requested_frames(), before, "frames were requested after pausing");
 }
+
+/// True if the app has requested no frame while two went by.
+const HAVE_FRAMES_STOPPED: &str = "const before = frame_requests;
+    return settleApp(2).then(() => frame_requests === before)";
 
 #[test]
 fn offscreen_simulator_requests_no_frames() {
@@ -51,11 +55,11 @@ fn offscreen_simulator_requests_no_frames() {
     page.find("button", "Pause");
     page.evaluate("document.querySelector('footer').scrollIntoView()");
     page.wait_until_settled();
-    page.pause(Duration::from_millis(400));
+    page.poll_until("the frames to stop", HAVE_FRAMES_STOPPED);
     let requested_frames =
         || page.evaluate("return window.frame_requests").as_f64().unwrap_or(-1.0);
     let before = requested_frames();
-    page.pause(Duration::from_millis(500));
+    page.play_frames(7);
     assert_eq!(requested_frames(), before);
 }
 
@@ -97,7 +101,7 @@ fn only_quiet_free_play_pauses_after_five_minutes() {
     for options in ["ui=slide", "ui=figure&loop=1"] {
         let page = open(options);
         page.wait_until("the app", "return 'quorate' in window");
-        page.pause(Duration::from_millis(500));
+        page.play_frames(20);
         assert_eq!(page.evaluate("return 'id' in window"), false, "{options}");
     }
 }

@@ -3,15 +3,23 @@
 use serde_json::json;
 
 use crate::page::{Key, Page};
-use crate::simulator::{IDLE_CLUSTER, open};
+use crate::shared_page::{SharedPage, tests_in_one_page};
+use crate::simulator::IDLE_CLUSTER;
+
+tests_in_one_page! {
+    message_rule_is_added_listed_and_removed,
+    forms_inject_partitions_link_loss_and_slow_disks,
+    inspector_shows_per_node_settings,
+    unapplied_settings_survive_a_tab_change,
+    searches_and_experiments_use_a_field_that_was_just_committed,
+}
 
 fn wait_until_menu_is_closed(page: &Page) {
     page.wait_until("the previous menu to close", "return !document.querySelector('.action-menu')");
 }
 
-#[test]
-fn message_rule_is_added_listed_and_removed() {
-    let page = open(IDLE_CLUSTER);
+fn message_rule_is_added_listed_and_removed(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.more("Add a message rule…");
     page.select_option("From", "B");
     page.select_option("To", "C");
@@ -29,9 +37,8 @@ fn message_rule_is_added_listed_and_removed() {
     page.wait_for_action("crash L");
 }
 
-#[test]
-fn forms_inject_partitions_link_loss_and_slow_disks() {
-    let page = open(IDLE_CLUSTER);
+fn forms_inject_partitions_link_loss_and_slow_disks(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.more("Partition into groups…");
     for (node, group) in [("C", 2), ("D", 2), ("E", 3)] {
         page.select_option(&format!("Group of {node}"), &format!("Group {group}"));
@@ -42,18 +49,17 @@ fn forms_inject_partitions_link_loss_and_slow_disks() {
     page.more("Set message loss on a link…");
     page.find("button", "Set loss rate").click();
     page.wait_for_action("loss A-B 300");
-    wait_until_menu_is_closed(&page);
+    wait_until_menu_is_closed(page);
     page.click_node_menu_item("C", "Slow down the disk…");
     page.find("button", "Set write latency").click();
     page.wait_for_panel_text("Slow disk: each write takes");
-    wait_until_menu_is_closed(&page);
+    wait_until_menu_is_closed(page);
     page.click_node_menu_item("B", "Force removal of C (unsafe)");
     page.wait_for_action("order B force-remove C");
 }
 
-#[test]
-fn inspector_shows_per_node_settings() {
-    let page = open(IDLE_CLUSTER);
+fn inspector_shows_per_node_settings(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.click_node_menu_item("C", "Node settings…");
     page.find("checkbox", "PreVote").click();
     page.wait_for_action("set C prevote 1");
@@ -69,9 +75,8 @@ fn inspector_shows_per_node_settings() {
     page.wait_until_gone("dialog", "Settings for C");
 }
 
-#[test]
-fn unapplied_settings_survive_a_tab_change() {
-    let page = open(IDLE_CLUSTER);
+fn unapplied_settings_survive_a_tab_change(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab("Settings");
     page.fill("Nodes", "7");
     page.fill("Minimum election timeout", "400");
@@ -97,14 +102,13 @@ fn commit_and_click(page: &Page, label: &str, value: &str, button: &str) {
     page.evaluate_with(script, vec![json!(label), json!(value), json!(button)]);
 }
 
-#[test]
-fn searches_and_experiments_use_a_field_that_was_just_committed() {
-    let page = open(IDLE_CLUSTER);
+fn searches_and_experiments_use_a_field_that_was_just_committed(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab("Random tests");
     page.select(".search-options > summary").click();
-    commit_and_click(&page, "Maximum runs", "3", "Start testing");
+    commit_and_click(page, "Maximum runs", "3", "Start testing");
     page.wait_for_panel_text("in 3 runs");
     page.evaluate("location.hash = '#/experiment/raft-election?trials=20&ranges=150..300'");
-    commit_and_click(&page, "Trials", "12", "Run");
+    commit_and_click(page, "Trials", "12", "Run");
     page.wait_for_text("12 of 12 trials.");
 }

@@ -6,7 +6,13 @@ use serde_json::json;
 use crate::assignments::student_link;
 use crate::lessons::lesson;
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    a_lesson_has_a_table_with_headers_and_highlights,
+    the_state_that_a_question_is_about_can_be_read,
+}
 
 impl Page {
     /// The announcements since the first call, starting with the one that was then current.
@@ -77,9 +83,8 @@ fn a_lesson_speaks_its_step_question_and_verdict_once_and_in_order() {
     assert_eq!(page.evaluate(regions), json!(1));
 }
 
-#[test]
-fn a_lesson_has_a_table_with_headers_and_highlights() {
-    let page = PageBuilder::new("#/lab?preset=raft/figure-7&stop=1").open();
+fn a_lesson_has_a_table_with_headers_and_highlights(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?preset=raft/figure-7&stop=1"));
     page.find_by_prefix("rowheader", "G");
     assert!(page.names("columnheader").iter().any(|header| header.contains("12")));
     page.find("heading", &page.names("table")[0]);
@@ -185,12 +190,11 @@ fn the_course_speaks_the_step_count_that_it_shows() {
     assert!(spoken.contains(&format!("Step {}", page.select(".course-steps").text())), "{spoken}");
 }
 
-#[test]
-fn the_state_that_a_question_is_about_can_be_read() {
+fn the_state_that_a_question_is_about_can_be_read(shared: &mut SharedPage) {
     let item = |run| format!("[[item]]\ntype = 'text'\nquestion = 'Why?'\nrun = '{run}'\n");
     let items = ["raft n3 c0~0 init A 1-1-2-2-3~0 end", "raft n3 c0~500 end"].map(item).concat();
-    let page =
-        PageBuilder::new(&student_link(&format!("version = 1\ntitle = 'Logs'\n{items}"))).open();
+    let page = shared
+        .open(PageBuilder::new(&student_link(&format!("version = 1\ntitle = 'Logs'\n{items}"))));
     page.find("heading", "2. Question");
     page.find("table", "Durable state of each node");
     page.find("rowheader", "index 1");

@@ -43,7 +43,7 @@ fn results_stay_until_those_of_the_latest_query_are_complete() {
     page.evaluate(RELEASE_L);
     let has_arrived = "return performance.getEntries().some((it) => it.name.includes('words-11.'))";
     page.wait_until("the older query's file", has_arrived);
-    page.pause(std::time::Duration::from_millis(500));
+    page.outwait_timers(500);
     assert_eq!(results(&page), first);
 
     page.evaluate(RELEASE_Z);

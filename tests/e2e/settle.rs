@@ -7,25 +7,31 @@
 
 use crate::page::{Page, PageBuilder};
 
-/// Defines `settleApp`, which returns true once a number of frames has passed with no zero-delay
-/// timer pending. A page that is playing or searching may never be idle, so the rounds are limited.
+/// Defines `hasPendingTimers`, and `settleApp`, which resolves once a number of frames has passed
+/// without a zero-delay timer. It never gives up, so the driver's script timeout fails the test.
 pub(crate) const TRACK_TIMERS: &str = "{
     const schedule = setTimeout.bind(window);
+    const cancel = clearTimeout.bind(window);
     const requestFrame = requestAnimationFrame.bind(window);
+    const pending = new Set();
     let count = 0;
     window.setTimeout = (work, delay, ...rest) => {
-        if (!delay) count += 1;
-        return schedule(work, delay, ...rest);
+        if (delay) return schedule(work, delay, ...rest);
+        const id = schedule(() => (pending.delete(id), work(...rest)));
+        pending.add(id);
+        count += 1;
+        return id;
     };
+    window.clearTimeout = (id) => (pending.delete(id), cancel(id));
+    window.hasPendingTimers = () => pending.size > 0;
     window.settleApp = async (frames) => {
-        for (let round = 0; round < 20; round++) {
-            const before = count;
+        let before;
+        do {
+            before = count;
             for (let frame = 0; frame < frames; frame++) await new Promise(requestFrame);
-            // Browsers delay nested timers by 4 ms, so this one fires after all pending ones.
-            await new Promise((resolve) => schedule(resolve, 5));
-            if (count === before) return true;
-        }
-        return false;
+            await new Promise((resolve) => schedule(resolve));
+        } while (count !== before || pending.size > 0);
+        return true;
     };
 }";
 
@@ -40,10 +46,10 @@ impl Page {
         self.evaluate("return window.settleApp?.(2)");
     }
 
-    /// Waits until a paused run has finished seeking, and its panels and diagrams are in place.
+    /// Waits until a run has finished seeking, and its panels and diagrams are in place.
     pub(crate) fn wait_until_settled(&self) {
         // The scripting API is in the same chunk as the diagrams, which load after the panels.
-        self.wait_until("the run to settle", "return 'quorate' in window && settleApp(2)");
+        self.poll_until("the run to settle", "return 'quorate' in window && settleApp(2)");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use quorate_assignment::{Response, Submission};
 
-use crate::assignments::{enter_student_details, go_to, link_to, open, submit};
+use crate::assignments::{enter_student_details, link_to, open, submit};
 use crate::editor::paste;
 use crate::loading::delay_fetch;
 use crate::merging::back_up;
@@ -72,7 +72,7 @@ fn work_without_an_id_raises_no_question_and_goes_to_the_first_id() {
     let [link, _] = links();
     let page = open("#/editor/labs/broadcast/1");
     paste(&page, "// early");
-    go_to(&page, &link);
+    page.go_to(&link);
     page.select("textarea").press("Early");
     page.open_tab(&link);
     enter_student_details(&page, "s801", "Ada");
@@ -149,7 +149,7 @@ fn a_progress_file_of_another_student_is_imported_after_the_switch() {
 fn a_run_in_the_history_is_hidden_from_the_next_student_until_it_is_claimed() {
     let page = open("#/lab?preset=raft/election");
     page.select("main.lab");
-    go_to(&page, &links()[0]);
+    page.go_to(&links()[0]);
     enter_student_details(&page, "s801", "Ada");
     change_id(&page, "s802", "Switch student");
     page.evaluate("history.back()");

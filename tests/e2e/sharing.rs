@@ -3,7 +3,15 @@
 use serde_json::{Value, json};
 
 use crate::page::{Key, Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    the_api_returns_a_link_that_opens_or_an_error,
+    localhost_link_shows_warning,
+    copy_buttons_report_result,
+    pasted_script_opens,
+}
 
 impl Page {
     /// Opens the Share dialog at a tab.
@@ -86,13 +94,12 @@ fn long_link_is_compressed_and_opens() {
     PageBuilder::new(relative_url(truncated)).open().wait_for_text("the link is truncated");
 }
 
-#[test]
-fn the_api_returns_a_link_that_opens_or_an_error() {
+fn the_api_returns_a_link_that_opens_or_an_error(shared: &mut SharedPage) {
     let lesson = |steps: usize| {
         let step = format!("10 say: {}\n", "两个节点都会投票。".repeat(24));
         format!("raft n2 c0 x1 d1-200 bug=r2\n{}300 crash B\n335 end", step.repeat(steps))
     };
-    let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).open();
+    let page = shared.open(PageBuilder::new(&run_fragment(IDLE_CLUSTER)));
     let link_of = |text: &str| {
         let script = "return window.quorate.load(arguments[0]).then(() => quorate.link())
             .catch((error) => `${error.code}: ${error.message}`)";
@@ -203,9 +210,8 @@ fn digest_mismatch_shows_warning() {
     }
 }
 
-#[test]
-fn localhost_link_shows_warning() {
-    let page = open(IDLE_CLUSTER);
+fn localhost_link_shows_warning(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Share").click();
     page.wait_for_text("This link points to localhost");
     page.tab_to("How to host Quorate", false);
@@ -231,9 +237,8 @@ fn link_preserves_title() {
     );
 }
 
-#[test]
-fn copy_buttons_report_result() {
-    let page = open(IDLE_CLUSTER);
+fn copy_buttons_report_result(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Share").click();
     page.find("button", "QR code").click();
     page.find("image", "QR code for the link");
@@ -417,9 +422,8 @@ fn each_tab_fits_and_has_one_main_button() {
     }
 }
 
-#[test]
-fn pasted_script_opens() {
-    let page = PageBuilder::new("#/gallery").open();
+fn pasted_script_opens(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/gallery"));
     page.select(".gallery-open");
     page.evaluate("document.querySelector('.gallery-open').open = true");
     page.find("textbox", "Link or script").press("quorate 1\nraft n3 c1 x5\n200 crash A\n300 end");

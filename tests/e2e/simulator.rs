@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::element::Element;
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::SharedPage;
 
 /// A five-node cluster in which node B wins the election for term 1, and client X then writes key
 /// `y`. Heartbeats are in flight when the run opens.
@@ -38,12 +39,25 @@ pub(crate) fn run_fragment(script: &str) -> String {
 /// Opens a scenario, paused, in a laptop-sized viewport.
 pub(crate) fn open(script: &str) -> Page {
     let page = PageBuilder::new(&run_fragment(script)).open();
-    page.find_by_prefix("button", "Node A");
-    page.wait_until_settled();
+    page.wait_for_cluster();
     page
 }
 
+impl SharedPage {
+    /// Like [`open`], but in the shared page.
+    pub(crate) fn open_run(&mut self, script: &str) -> &Page {
+        let page = self.open(PageBuilder::new(&run_fragment(script)));
+        page.wait_for_cluster();
+        page
+    }
+}
+
 impl Page {
+    fn wait_for_cluster(&self) {
+        self.wait_until_settled();
+        self.find_by_prefix("button", "Node A");
+    }
+
     /// Moves by one event, with the keyboard.
     pub(crate) fn step_event(&self, forward: bool) {
         self.select(".transport-buttons");
@@ -53,8 +67,8 @@ impl Page {
 
     /// Returns the run's state, as reported by the scripting API.
     pub(crate) fn state(&self) -> Value {
-        let state = self.wait(|| {
-            let state = self.evaluate("return window.quorate ? window.quorate.state() : null");
+        let state = self.poll(|| {
+            let state = self.evaluate("return window.quorate?.state()");
             state.is_object().then_some(state)
         });
         state.expect("window.quorate should return the state")
@@ -62,7 +76,9 @@ impl Page {
 
     /// Returns the run's actions as a script.
     pub(crate) fn script(&self) -> String {
-        self.evaluate("return window.quorate.script()").as_str().unwrap_or_default().to_owned()
+        let script =
+            || self.evaluate("return window.quorate?.script()").as_str().map(str::to_owned);
+        self.poll(script).expect("window.quorate should return the script")
     }
 
     /// Waits until the run's script contains `action`, ignoring timestamps.

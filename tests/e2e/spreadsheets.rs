@@ -3,7 +3,7 @@
 use quorate_assignment::{Response, StudentCopy, Submission, Table};
 use serde_json::json;
 
-use crate::assignments::{QUESTIONS, final_grades, go_to, open, restore, student_link};
+use crate::assignments::{QUESTIONS, final_grades, open, restore, student_link};
 use crate::merging::{back_up, fill_storage, give_score, switch_computer, wait_for_focus};
 use crate::page::Page;
 use crate::progress::drop_file;
@@ -215,7 +215,7 @@ fn report_names_an_unused_edit_and_another_assignment() {
 fn corrected_key_reaches_an_assistant_after_both_have_opened_another_assignment() {
     let page = gradebook();
     let open_next_week = || {
-        go_to(&page, "#/assignment/grade");
+        page.go_to("#/assignment/grade");
         page.find("heading", "Gradebook");
         drop_file(&page, "next.toml", &QUESTIONS.replace("Quorums", "Next week"));
         page.find("button", "Reopen: Quorums");
@@ -231,7 +231,7 @@ fn corrected_key_reaches_an_assistant_after_both_have_opened_another_assignment(
     restore(&page, &first);
     open_next_week();
     restore(&page, &corrected);
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.find("button", "Reopen: Quorums").click();
     assert_eq!(grades(&page), "0.75");
 }
@@ -260,7 +260,7 @@ fn histories_do_not_crowd_out_scores() {
     );
     drop_file(&page, "quorate-progress.txt", &backup);
     page.wait_for_text("Ada s1\t2. Why do majorities intersect?\t—\t0.25");
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     page.reload();
     assert_eq!(grades(&page), "1.25");
 }
@@ -293,7 +293,7 @@ fn unsaved_warning_stays_in_view_below_the_simulator() {
     let page = gradebook();
     fill_storage(&page, "quorate-");
     give_score(&page, "0.25");
-    go_to(&page, "#/lab?preset=exercise/two-leaders");
+    page.go_to("#/lab?preset=exercise/two-leaders");
     page.select(".transport");
     let is_below_controls = "
         const box = (css) => document.querySelector(css).getBoundingClientRect();

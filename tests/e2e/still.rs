@@ -64,7 +64,7 @@ fn the_still_does_not_answer_an_opening_question() {
     let page = open_without_app(&format!("#/lab?preset={name}"));
     let has_styles = "return performance.getEntries().some((it) => /read.styles/.test(it.name))";
     page.wait_until("the still's files", has_styles);
-    page.pause(std::time::Duration::from_millis(500));
+    page.outwait_timers(500);
     assert_eq!(page.evaluate(&format!("return !!{STILL}")), false, "{name}");
     // A link to the step skips the question.
     let page = open_without_app(&format!("#/lab?preset={name}&stop=1"));

@@ -4,7 +4,7 @@ use quorate_assignment::backup::keys::{self, KEYS, Key, Owner};
 use serde_json::{Value, json};
 
 use crate::assignments::{
-    QUESTIONS, add_course_files, enter_student_details, final_grades, go_to, link_to, open,
+    QUESTIONS, add_course_files, enter_student_details, final_grades, link_to, open,
 };
 use crate::editor::{paste, wait_for_code};
 use crate::page::{Page, PageBuilder};
@@ -75,8 +75,8 @@ fn work_returns_whether_or_not_the_app_was_open() {
     page.find("heading", "1 of 1 done");
     let work = stored_work(&page);
     clear_from_another_page(&page);
-    page.wait(|| (stored_work(&page) == work).then_some(()));
-    assert_eq!(stored_work(&page), work);
+    let has_returned = page.wait(|| (stored_work(&page) == work).then_some(()));
+    assert!(has_returned.is_some(), "expected {work}, found {}", stored_work(&page));
 
     clear_between_visits(&page);
     page.find("heading", "1 of 1 done");
@@ -87,7 +87,7 @@ fn work_returns_whether_or_not_the_app_was_open() {
 fn deleted_work_stays_deleted() {
     let page = open(LAB);
     paste(&page, "// mine");
-    go_to(&page, &link_to(&format!("{ESSAY}\n[[item]]\nlab = 'broadcast/1'")));
+    page.go_to(&link_to(&format!("{ESSAY}\n[[item]]\nlab = 'broadcast/1'")));
     enter_student_details(&page, "s1", "Ada");
     page.select("textarea").press("Loss");
     page.find("button", "Start over").click();
@@ -99,7 +99,7 @@ fn deleted_work_stays_deleted() {
     assert!(!stored.contains("// mine") && !stored.contains("Ada"), "{stored}");
 
     // The user leaves the app, and clears the site's data in the browser's settings.
-    go_to(&page, LAB);
+    page.go_to(LAB);
     paste(&page, "// again");
     wait_for_copy(&page);
     let origin = page.evaluate("return origin");
@@ -117,7 +117,7 @@ fn gradebooks_and_answer_keys_return_only_on_request() {
     page.wait_for_text("Open assignment definition");
     drop_file(&page, "quorums.toml", QUESTIONS);
     page.find("heading", "Total: 2 points");
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     add_course_files(&page, &["hw.toml", "roster.csv", "submissions.zip"]);
     let grades = final_grades(&page);
     assert_ne!(grades.len(), 0);
@@ -126,7 +126,7 @@ fn gradebooks_and_answer_keys_return_only_on_request() {
     page.find("button", "Restore");
     assert_eq!(stored_work(&page), json!({}));
     // The composer's new blank draft must not replace the copy.
-    go_to(&page, "#/assignment/compose");
+    page.go_to("#/assignment/compose");
     page.find("heading", "Total: 0 points");
     page.reload();
     page.find("button", "Restore");
@@ -135,7 +135,7 @@ fn gradebooks_and_answer_keys_return_only_on_request() {
     page.wait_for_text("The documents have been restored.");
     page.find("button", "Close").click();
     page.find("heading", "Total: 2 points");
-    go_to(&page, "#/assignment/grade");
+    page.go_to("#/assignment/grade");
     assert_eq!(final_grades(&page), grades);
     assert!(!page.has("button", "Restore"));
 
@@ -253,21 +253,21 @@ fn work_that_was_done_without_the_copy_does_not_become_its_students() {
     let page = PageBuilder::new(link).with_script(BREAKABLE).open();
     enter_student_details(&page, "s1", "Ada");
     page.select("textarea").press("Loss");
-    go_to(&page, "#/gallery");
+    page.go_to("#/gallery");
     wait_for_copy(&page);
     page.evaluate(
         "sessionStorage.clear(); sessionStorage.isBroken = 1;
         onpagehide = () => localStorage.clear()",
     );
     page.reload();
-    go_to(&page, LAB);
+    page.go_to(LAB);
     paste(&page, "// by Bo");
     page.evaluate("delete sessionStorage.isBroken");
 
     page.find("textbox", "Your student ID").press("s1");
     page.find("button", "Continue").click();
     page.find("button", "Continue as Ada (s1)").click();
-    go_to(&page, link);
+    page.go_to(link);
     page.find("button", "Look for my work").click();
     page.wait_until(
         "Bo's code",

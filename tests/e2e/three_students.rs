@@ -8,7 +8,7 @@ use quorate_assignment::{Progress, Response, Submission};
 use quorate_core::random::{Purpose, Random, below};
 use quorate_test_tiers::seeds;
 
-use crate::assignments::{enter_student_details, go_to, open, restore, student_link, submit};
+use crate::assignments::{enter_student_details, open, restore, student_link, submit};
 use crate::editor::{EDITOR, paste, wait_for_initial_code};
 use crate::merging::{export_progress, fill_storage};
 use crate::page::{Key, Page};
@@ -171,7 +171,7 @@ impl Class {
     /// Opens the latest turn's assignment in the current tab, and enters what is missing.
     fn open_assignment(&self, id: &str) {
         let (page, name) = (&self.page, STUDENTS[self.latest.student].name);
-        go_to(page, &self.links[self.latest.assignment]);
+        page.go_to(&self.links[self.latest.assignment]);
         page.find("heading", &format!("Homework {}", self.latest.assignment + 1));
         identify(page, id, name);
         wait_for_id(page, id);
@@ -237,7 +237,7 @@ impl Class {
         let Student { id, name, .. } = STUDENTS[turn.student];
         match incident {
             Incident::LabFirst => {
-                go_to(&self.page, LAB);
+                self.page.go_to(LAB);
                 identify(&self.page, id, name);
                 self.paste_code();
             }
@@ -334,7 +334,7 @@ impl Class {
 
     fn check_submission(&self, Turn { student, assignment }: Turn) {
         let Student { id, name, node } = STUDENTS[student];
-        go_to(&self.page, &self.links[assignment]);
+        self.page.go_to(&self.links[assignment]);
         self.page.find("heading", &format!("Homework {}", assignment + 1));
         identify(&self.page, id, name);
         let submission = Submission::read(&submit(&self.page)).expect("a valid link");
@@ -421,26 +421,31 @@ mod alone {
     use super::{Incident, play};
 
     #[test]
+    #[ignore = "repeats an incident of the test above in another order"]
     fn back() {
         play(0, &[Incident::Back]);
     }
 
     #[test]
+    #[ignore = "repeats an incident of the test above in another order"]
     fn lab_first() {
         play(0, &[Incident::LabFirst]);
     }
 
     #[test]
+    #[ignore = "repeats an incident of the test above in another order"]
     fn name_first() {
         play(0, &[Incident::NameFirst]);
     }
 
     #[test]
+    #[ignore = "repeats an incident of the test above in another order"]
     fn typo_of_classmate() {
         play(0, &[Incident::TypoOfClassmate]);
     }
 
     #[test]
+    #[ignore = "repeats an incident of the test above in another order"]
     fn preview() {
         play(0, &[Incident::Preview]);
     }

@@ -3,13 +3,22 @@
 use serde_json::json;
 
 use crate::page::{Key, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    loop_iterations_are_marked,
+    timeline_supports_keyboard,
+    timeline_can_be_dragged,
+    jumps_to_important_events,
+    action_in_past_creates_branch,
+}
 
 /// In a run with a loop, the timeline has a marker for each iteration. The event log reports
 /// whether the state repeated.
-#[test]
-fn loop_iterations_are_marked() {
-    let page = open(&IDLE_CLUSTER.replace("150 end", "20 turn\n40 turn\n120 turn\n150 end"));
+fn loop_iterations_are_marked(shared: &mut SharedPage) {
+    let page =
+        shared.open_run(&IDLE_CLUSTER.replace("150 end", "20 turn\n40 turn\n120 turn\n150 end"));
     let has_three_markers =
         "const strokes = [...document.querySelectorAll('.scrubber-marks .mark-iteration')];
         return new Set(strokes.map((stroke) => stroke.getAttribute('x'))).size === 3";
@@ -40,9 +49,8 @@ fn speed_can_be_changed() {
     page.wait_for("two seconds of simulated time", |state| state["time"].as_f64() > Some(2_000.0));
 }
 
-#[test]
-fn timeline_supports_keyboard() {
-    let page = open(FIVE_NODES);
+fn timeline_supports_keyboard(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     let before = page.state();
     let timeline = page.find("slider", "Timeline");
     timeline.press(&char::from(Key::Left).to_string());
@@ -57,9 +65,8 @@ fn timeline_supports_keyboard() {
     assert_eq!(end["digest"], before["digest"], "seeking should restore the state");
 }
 
-#[test]
-fn timeline_can_be_dragged() {
-    let page = open(FIVE_NODES);
+fn timeline_can_be_dragged(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     let timeline = page.find("slider", "Timeline");
     let (left, top, width, height) = timeline.rectangle();
     let point_at = |fraction: f64| (left + width * fraction, top + height / 2.0);
@@ -70,9 +77,8 @@ fn timeline_can_be_dragged() {
     assert_eq!(after["branches"], json!(1));
 }
 
-#[test]
-fn jumps_to_important_events() {
-    let page = open(FIVE_NODES);
+fn jumps_to_important_events(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     page.more("Previous important event");
     page.wait_for("an earlier event", |state| state["time"].as_f64() < Some(470.0));
     while page.state()["time"].as_f64() > Some(160.0) {
@@ -85,9 +91,8 @@ fn jumps_to_important_events() {
     assert_eq!(page.node_field("B", "role"), json!("candidate"));
 }
 
-#[test]
-fn action_in_past_creates_branch() {
-    let page = open(FIVE_NODES);
+fn action_in_past_creates_branch(shared: &mut SharedPage) {
+    let page = shared.open_run(FIVE_NODES);
     let before = page.state();
     assert!(!page.has("combobox", "Branches"), "there should be only one branch");
     let timeline = page.find("slider", "Timeline").rectangle();
@@ -114,7 +119,7 @@ fn action_in_past_creates_branch() {
 fn browser_history_restores_run() {
     let page = PageBuilder::new("#/gallery").open();
     let link = run_fragment(IDLE_CLUSTER);
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(link)]);
+    page.go_to(&link);
     page.wait_until_settled();
     let opened = page.state();
     page.evaluate("history.back()");
@@ -149,10 +154,10 @@ fn url_tracks_paused_run() {
     for property in ["digest", "time", "events", "nodes", "messages"] {
         assert_eq!(after[property], before[property], "{property}");
     }
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(link)]);
+    page.go_to(&link);
     page.wait_for("the original run", |state| state["events"] != before["events"]);
     page.click_node_menu_item("B", "Crash");
     page.wait_until("the second crash in the URL", "return location.hash.includes('.crash.B~')");
-    page.evaluate_with("location.hash = arguments[0]", vec![json!(link)]);
+    page.go_to(&link);
     page.wait_for("the original run to reload", |state| state["nodes"][1]["status"] == json!("up"));
 }

@@ -3,7 +3,14 @@
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
-use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+use crate::shared_page::{SharedPage, tests_in_one_page};
+use crate::simulator::{IDLE_CLUSTER, run_fragment};
+
+tests_in_one_page! {
+    restart_stays_in_place_through_an_election_and_another_crash,
+    a_clients_menu_holds_playback_and_sends_from_that_client,
+    choosing_another_protocol_says_how_to_return,
+}
 
 fn new_run(protocol: &str) -> PageBuilder {
     PageBuilder::new(&format!("?play=1#/lab?p={protocol}"))
@@ -60,10 +67,11 @@ fn toolbar_fits_a_phone_and_an_embed() {
 
 #[test]
 fn the_longest_toolbars_fit_a_laptop_in_one_row() {
+    let mut shared = SharedPage::default();
     for language in ["en", "zh-CN"] {
         for protocol in ["fast-paxos", "two-phase-commit"] {
             let url = format!("?lang={language}&play=0#/lab?s=1.{protocol}.w0~10.crash.B~20.end");
-            let page = PageBuilder::new(&url).size(1280, 720).open();
+            let page = shared.open(PageBuilder::new(&url).size(1280, 720));
             page.select("#write").click();
             page.select(".is-undo");
             let misfits = "const row = document.querySelector('.tool-row').getBoundingClientRect();
@@ -84,13 +92,13 @@ fn late_click_catches_a_token_that_has_arrived() {
     // Aim at the token, and click that place once it has arrived.
     let caught = page.evaluate(
         "return (async () => {
-        const frame = () => new Promise(requestAnimationFrame);
+        
         const token = () => document.querySelector('.stage [data-message]');
         let aim;
         while (!aim || token()?.dataset.message === aim.id) {
             const box = token()?.getBoundingClientRect();
             if (box) aim = { id: token().dataset.message, box };
-            await frame();
+            await playFrames(1, 1000 / 60);
         }
         const { x, y, width, height } = aim.box;
         const place = { bubbles: true, clientX: x + width / 2, clientY: y + height / 2 };
@@ -120,9 +128,8 @@ fn embed_does_not_show_a_warning_for_its_author() {
     }
 }
 
-#[test]
-fn restart_stays_in_place_through_an_election_and_another_crash() {
-    let page = open(IDLE_CLUSTER);
+fn restart_stays_in_place_through_an_election_and_another_crash(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Crash leader").click();
     let restart = page.select(".is-restart");
     let place = restart.rectangle();
@@ -153,9 +160,8 @@ fn a_replayed_partition_does_not_change_the_button_under_the_pointer() {
     page.find("button", "Heal all links");
 }
 
-#[test]
-fn a_clients_menu_holds_playback_and_sends_from_that_client() {
-    let page = open(IDLE_CLUSTER);
+fn a_clients_menu_holds_playback_and_sends_from_that_client(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.find("button", "Play").click();
     page.open_menu_of("Client Y");
     page.find("button", "Play").click();
@@ -166,9 +172,9 @@ fn a_clients_menu_holds_playback_and_sends_from_that_client() {
     page.wait_for_action("Y L S5");
 }
 
-#[test]
-fn choosing_another_protocol_says_how_to_return() {
-    let page = open(IDLE_CLUSTER);
+fn choosing_another_protocol_says_how_to_return(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
+    page.keep_undo_hints();
     let before = page.state();
     page.select("#protocol-menu").click();
     page.find("menuitem", "ZAB").click();
@@ -188,7 +194,7 @@ fn late_click_on_a_link_ignores_a_heartbeat_that_has_arrived() {
         let box;
         while (!box || message()) {
             box = message()?.getBoundingClientRect();
-            await new Promise(requestAnimationFrame);
+            await playFrames(1, 1000 / 60);
         }
         const place = { bubbles: true, clientX: box.x, clientY: box.y };
         document.querySelector('[data-link]').dispatchEvent(new MouseEvent('click', place));

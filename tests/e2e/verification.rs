@@ -8,7 +8,18 @@ use quorate_simulator::{Record, Run, RunHistory};
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
+use crate::shared_page::{SharedPage, tests_in_one_page};
 use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
+
+tests_in_one_page! {
+    counterexample_marks_the_bug_and_leaves_the_run_alone,
+    randomized_testing_finds_the_same_counterexample_as_the_cli,
+    model_checking_opens_counterexample,
+    model_checking_reports_state_limit,
+    history_shows_linearization,
+    history_supports_keyboard,
+    a_search_does_not_start_while_a_hidden_bound_is_invalid,
+}
 
 /// A Raft cluster of three nodes that do not persist their votes.
 const VOLATILE_VOTES: &str = "raft n3 c1 x1 w0 Br2 d5-8\n10 end";
@@ -51,13 +62,12 @@ fn check_steps(page: &Page) {
     page.wait_for("the violation", has_violation);
 }
 
-#[test]
-fn counterexample_marks_the_bug_and_leaves_the_run_alone() {
-    let page = open(IDLE_CLUSTER);
+fn counterexample_marks_the_bug_and_leaves_the_run_alone(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     let link = page.evaluate("return quorate.link()");
     page.tab("Properties");
     page.find("button", "Find a run that shows a bug").click();
-    check_steps(&page);
+    check_steps(page);
     page.wait_for_panel_text("With bug r10, CommitQuorum is violated");
     page.wait_for_text("matchIndex[B] on A: 1 (without the bug: 0)");
     page.select(".evidence-logs .is-committed.is-violation");
@@ -72,12 +82,11 @@ fn counterexample_marks_the_bug_and_leaves_the_run_alone() {
 
 /// The expected counterexample comes from a golden file. A CLI test checks that
 /// `quorate hunt raft --bug r2` produces the same counterexample.
-#[test]
-fn randomized_testing_finds_the_same_counterexample_as_the_cli() {
-    let page = open(IDLE_CLUSTER);
-    start_randomized_testing(&page, "r2");
+fn randomized_testing_finds_the_same_counterexample_as_the_cli(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
+    start_randomized_testing(page, "r2");
     let expected = include_str!("../goldens/hunt-raft-r2.txt").trim();
-    check_steps(&page);
+    check_steps(page);
     page.find("button", "Explore from this step").click();
     page.select("main:not(.is-counterexample)");
     let script = format!("return location.hash.includes('={expected}')");
@@ -107,25 +116,23 @@ fn randomized_testing_is_cancelable_and_nonblocking() {
     page.wait_for_panel_text("runs");
 }
 
-#[test]
-fn model_checking_opens_counterexample() {
-    let page = open(VOLATILE_VOTES);
+fn model_checking_opens_counterexample(shared: &mut SharedPage) {
+    let page = shared.open_run(VOLATILE_VOTES);
     page.tab("Model checker");
-    select_target(&page, "from-now");
+    select_target(page, "from-now");
     page.wait_for_panel_text("Checks all interleavings from 10 ms onward");
     page.find("button", "Start checking").click();
-    check_steps(&page);
+    check_steps(page);
     page.wait_for_panel_text("With bug r2, ");
     page.select(".search summary").click();
     page.wait_for_panel_text("distinct states");
     page.audit_in_full_tier();
 }
 
-#[test]
-fn model_checking_reports_state_limit() {
-    let page = open(IDLE_CLUSTER);
+fn model_checking_reports_state_limit(shared: &mut SharedPage) {
+    let page = shared.open_run(IDLE_CLUSTER);
     page.tab("Model checker");
-    select_target(&page, "from-now");
+    select_target(page, "from-now");
     page.select(".search-options > summary").click();
     let states = page.find("textbox", "States");
     states.clear();
@@ -139,9 +146,8 @@ fn model_checking_reports_state_limit() {
     page.wait_for_panel_text("The random walks found no violation");
 }
 
-#[test]
-fn history_shows_linearization() {
-    let page = open(TWO_CLIENTS);
+fn history_shows_linearization(shared: &mut SharedPage) {
+    let page = shared.open_run(TWO_CLIENTS);
     page.tab("Client history");
     page.wait_for_panel_text("Linearizable");
     page.wait_for_panel_text("2 invoked, 2 completed");
@@ -155,9 +161,8 @@ fn history_shows_linearization() {
     page.wait_for_panel_text("2 invoked, 2 completed");
 }
 
-#[test]
-fn history_supports_keyboard() {
-    let page = open(TWO_CLIENTS);
+fn history_supports_keyboard(shared: &mut SharedPage) {
+    let page = shared.open_run(TWO_CLIENTS);
     page.tab("Client history");
     page.tab_to("Client X, SET x 5", false);
     page.key(Key::Down);
@@ -201,13 +206,14 @@ fn history_verdict(text: &str) -> Option<Verdict> {
 
 #[test]
 fn history_verdict_equals_that_of_the_cli() {
+    let mut shared = SharedPage::default();
     let declines_requests = ["bully", "detectors", "swim"];
     for id in PROTOCOLS.iter().map(|protocol| protocol.meta().id) {
         if declines_requests.contains(&id) {
             continue;
         }
         let script = format!("{id} c2 x1 w0\n1500 X L S5\n2000 Y L S6\n3000 end");
-        let page = open(&script);
+        let page = shared.open_run(&script);
         page.tab("Client history");
         page.wait_for_panel_text("2 invoked");
         page.wait_for_panel_text(match history_verdict(&script) {
@@ -273,9 +279,8 @@ fn worker_error_keeps_partial_results() {
     page.find("button", "Start testing");
 }
 
-#[test]
-fn a_search_does_not_start_while_a_hidden_bound_is_invalid() {
-    let page = PageBuilder::new("#/lab?s=1.raft.n3~500.end").open();
+fn a_search_does_not_start_while_a_hidden_bound_is_invalid(shared: &mut SharedPage) {
+    let page = shared.open(PageBuilder::new("#/lab?s=1.raft.n3~500.end"));
     page.tab("Model checker");
     page.select(".search-options summary").click();
     page.fill("Crashes", "many");
