@@ -85,7 +85,7 @@ struct Computer {
 #[test]
 fn random_imports_lose_only_what_a_person_discarded() {
     let versions = ["ab", "abc", "ca"].map(version);
-    for seed in seeds(25, 500) {
+    for seed in seeds(10, 500) {
         let mut dice = Dice::new(seed);
         let empty = Computer { store: new_store(&versions[0]), discarded: BTreeSet::new() };
         let mut computers = [(); 3].map(|()| empty.clone());

@@ -146,7 +146,7 @@ fn run_sequence(mut sequence: Sequence) -> Checked {
 
 #[test]
 fn gradebook_follows_the_model() {
-    for seed in 0..by_tier(15, 60) {
+    for seed in 0..by_tier(6, 60) {
         run(seed).unwrap_or_else(|error| panic!("{error}"));
     }
 }

@@ -102,7 +102,8 @@ fn a_division_into_arcs_moves_no_node_and_its_wall_covers_nothing() {
     const VIEWS: [Size; 3] =
         [Size::new(768.0, 500.0), Size::new(390.0, 280.0), Size::new(400.0, 292.0)];
     let mut failures = Failures::default();
-    for (nodes, clients) in (3..=16).flat_map(|nodes| [0, 2].map(|it| (nodes, it))) {
+    let sizes = quorate_test_tiers::by_tier(vec![3, 4, 5, 6, 7, 9, 12], Vec::from_iter(3..=16));
+    for (nodes, clients) in sizes.into_iter().flat_map(|nodes| [0, 2].map(|it| (nodes, it))) {
         let start = format!("raft n{nodes} c{clients} w0~1 fire B election");
         let whole = timeline(&start, 101);
         for [one, other] in arc_divisions(nodes) {
