@@ -17,24 +17,25 @@ env:
 
 jobs:
   checks:
+    name: ${{ matrix.name }}
     runs-on: ubuntu-24.04 # a new `ubuntu-latest` must not block deployment
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      # Together, these jobs run all of `.ci/run`.
+      matrix:
+        include:
+          - { name: native, parts: lint native }
+          - { name: browser, parts: wasm browser }
     steps:
-      - uses: actions/checkout@v6
-      # No `restore-keys`: Cargo never deletes outdated files, so the cache would keep growing.
-      - uses: actions/cache@v5
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
         with:
-          path: |
-            ~/.cargo/registry
-            target
-          key: checks-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - run: .ci/run
-      - uses: actions/upload-artifact@v6
+          cache: checks-${{ matrix.name }}
+      - run: .ci/run ${{ matrix.parts }}
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: pictures
+          name: pictures-${{ matrix.name }}
           path: target/e2e
           if-no-files-found: ignore

@@ -30,7 +30,8 @@ jobs:
     outputs:
       ids: ${{ steps.list.outputs.ids }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - id: list
         shell: bash
         run: >-
@@ -49,7 +50,8 @@ jobs:
       matrix:
         protocol: ${{ fromJSON(needs.protocols.outputs.ids) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       # On a violation, exits with status 1 and prints the seed and a link to reproduce it.
       - run: >-
           cargo run --locked --release -p quorate-cli --
@@ -66,7 +68,8 @@ jobs:
     outputs:
       targets: ${{ steps.list.outputs.targets }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - id: list
         run: |
           targets=$(cargo xtask fuzz --list)
@@ -84,25 +87,15 @@ jobs:
       matrix:
         target: ${{ fromJSON(needs.fuzz-targets.outputs.targets) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo xtask fuzz 600 ${{ matrix.target }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: fuzz-${{ strategy.job-index }}
           path: target/fuzz/findings
           if-no-files-found: ignore
-
-  # Runs the tests that must pass for any seed, starting at a new seed each night.
-  search:
-    needs: enabled
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    env:
-      QUORATE_FULL: "1"
-    steps:
-      - uses: actions/checkout@v6
-      - run: cargo xtask search "$((GITHUB_RUN_ID % 2 ** 32))"
 
   # Runs each protocol in a browser for one hour at 10x speed.
   soak:
@@ -110,30 +103,21 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 240
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo xtask soak
 
-  full:
+  full-checks:
     needs: enabled
-    runs-on: ubuntu-24.04 # includes Firefox
-    timeout-minutes: 240
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [lint, native, wasm, browser, models]
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - run: cargo xtask test --full ${{ matrix.part }}
+    uses: ./.github/workflows/full-checks.yml
 
   advisories:
     needs: enabled
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo install --locked cargo-deny@0.19.0
       - run: cargo deny check advisories
 
@@ -143,7 +127,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo run --locked --release -p quorate-cli -- experiment raft-election
 
   # Publishes the table of injectable bugs on the run's summary page.
@@ -152,7 +137,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       # Status 3 means that a bug was reproduced only by its script, not by any seed.
       - run: >-
           cargo run --locked --release -p quorate-cli --
@@ -163,8 +149,6 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo xtask bench

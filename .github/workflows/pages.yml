@@ -34,13 +34,10 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/cache@v5
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
         with:
-          path: |
-            ~/.cargo/registry
-            target
-          key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
+          cache: pages
       - id: pages
         uses: actions/configure-pages@v6
       - run: cargo xtask build

@@ -24,7 +24,8 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo xtask test --platform
         shell: bash # the manual's examples need `sh` on the PATH
 
@@ -33,7 +34,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo install --locked cargo-deny@0.19.0
       - run: cargo deny check licenses sources
 
@@ -45,7 +47,7 @@ jobs:
       run:
         working-directory: tests/real_systems/recorder
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: pipx run ruff==0.17.8 check
       - run: pipx run ruff==0.17.8 format --check
       - run: pipx run mypy==2.5.0 .

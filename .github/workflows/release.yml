@@ -15,6 +15,9 @@ jobs:
   checks:
     uses: ./.github/workflows/checks.yml
 
+  full-checks:
+    uses: ./.github/workflows/full-checks.yml
+
   release-checks:
     uses: ./.github/workflows/release-checks.yml
 
@@ -22,11 +25,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - if: github.ref_type == 'tag'
         run: cargo xtask check-version "$GITHUB_REF_NAME"
       - run: cargo xtask dist
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release-site
           path: target/dist/*
@@ -47,16 +51,17 @@ jobs:
           - { os: macos-15-intel, target: x86_64-apple-darwin }
           - { os: windows-latest, target: x86_64-pc-windows-msvc }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
       - run: cargo xtask package ${{ matrix.target }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.target }}
           path: target/package/*
           if-no-files-found: error
 
   publish:
-    needs: [checks, release-checks, site, cli]
+    needs: [checks, full-checks, release-checks, site, cli]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -7,6 +7,7 @@ mod manual;
 mod packages;
 mod sources;
 mod styles;
+mod workflows;
 
 use std::fs;
 use std::path::Path;
